@@ -114,7 +114,7 @@ public final class AgwpServer implements RunningServer {
     LogWaiters logWaiters = new LogWaiters(database);
     LeaseWaiters leaseWaiters = new LeaseWaiters(database);
     EventWaiters eventWaiters = new EventWaiters(database);
-    Counter expiredLeases = counter(metrics, "agwp.leases.expired", "Leases this server found to have run out");
+    Counter expiredLeases = counter(metrics, "agwp.leases.expired", "Expired leases that this server detected");
     replicas = database.hasReplicas() ? replicaSignals(waiters, leaseWaiters) : null;
     QueueSignals signals = new QueueSignals(waiters::wake, queue -> tellReplicas(QueueSignals.CHANNEL, queue));
     LimitedQueues limitedQueues = new LimitedQueues(database, signals);
@@ -124,11 +124,11 @@ public final class AgwpServer implements RunningServer {
     JobWrites writes = new JobWrites(new LogWakeups(logWaiters, new SequenceRetries(new ValidatedChanges())), limitedQueues, bookmarks, signals,
         new JobMeters(metrics, activity), jobWaiters::wake);
     DueJobs dueJobs = new DueJobs(database, writes, signals, expiredLeases);
-    Sequencer sequencer = new Sequencer(database, counter(metrics, "agwp.audit.events.sealed", "Events of the audit log that this server sealed"),
+    Sequencer sequencer = new Sequencer(database, counter(metrics, "agwp.audit.events.sealed", "Audit log events that this server sealed"),
         eventWaiters::wake, options.compress());
     ReadAudit readAudit = new ReadAudit(database, options.audit().key());
     EndedJobs endedJobs = new EndedJobs(database, options.retention(), archive,
-        counter(metrics, "agwp.jobs.removed", "Ended jobs that this server removed"));
+        counter(metrics, "agwp.jobs.removed", "Finished jobs that this server deleted"));
     OldRecords oldRecords = new OldRecords(database, options.retention(), archive);
     CutLog cutLog = new CutLog(database, options.retention(), options.audit().key(), options.audit().otherKeys(), archive);
     CheckpointFiles checkpoints = options.audit().folder() == null ? null
@@ -146,19 +146,19 @@ public final class AgwpServer implements RunningServer {
     Deliveries deliveries = new Deliveries(database, options.webhooks(), metrics);
     ScheduledRuns scheduledRuns = new ScheduledRuns(database, jobs.enqueue(), telemetry::traceOfRun);
 
-    gauge(metrics, "agwp.claims.waiting", "Claims that wait for a job", waiters::waiting);
-    gauge(metrics, "agwp.queues.bookmarked", "Queues whose claims begin behind what a held snapshot keeps", bookmarks::queues);
-    gauge(metrics, "agwp.jobs.waited", "Calls that wait for a job to end", jobWaiters::waiting);
-    gauge(metrics, "agwp.logs.waiting", "Calls that wait for the log of an attempt", logWaiters::waiting);
-    gauge(metrics, "agwp.leases.waiting", "Acquires that wait for a file lease", leaseWaiters::waiting);
-    gauge(metrics, "agwp.events.waited", "Calls and streams that wait for events", eventWaiters::waiting);
-    gauge(metrics, "agwp.retention.overdue.seconds", "For how long the oldest job should have been removed", endedJobs::overdueSeconds);
-    gauge(metrics, "agwp.retention.failing", "1 while this server cannot cut the audit log, or remove old attestations, leases or integrations",
+    gauge(metrics, "agwp.claims.waiting", "Claim requests waiting for a job", waiters::waiting);
+    gauge(metrics, "agwp.queues.bookmarked", "Queues whose claims skip dead rows retained by an old snapshot", bookmarks::queues);
+    gauge(metrics, "agwp.jobs.waited", "Requests waiting for a job to finish", jobWaiters::waiting);
+    gauge(metrics, "agwp.logs.waiting", "Requests waiting for the log of an attempt", logWaiters::waiting);
+    gauge(metrics, "agwp.leases.waiting", "Requests waiting for a file lease", leaseWaiters::waiting);
+    gauge(metrics, "agwp.events.waited", "Requests and streams waiting for events", eventWaiters::waiting);
+    gauge(metrics, "agwp.retention.overdue.seconds", "Seconds by which deletion of the oldest finished job is overdue", endedJobs::overdueSeconds);
+    gauge(metrics, "agwp.retention.failing", "1 while this server cannot truncate the audit log, or delete old attestations, leases or integrations",
         () -> cutLog.isFailing() || oldRecords.isFailing() || archive != null && archive.hangs() ? 1 : 0);
-    gauge(metrics, "agwp.audit.checkpoints.failing", "1 while this server cannot write checkpoints of the audit log to their folder",
+    gauge(metrics, "agwp.audit.checkpoints.failing", "1 while this server cannot write audit log checkpoints to their directory",
         () -> checkpoints != null && checkpoints.isFailing() ? 1 : 0);
     FunctionCounter.builder("agwp.log.lines.dropped", LogBuffer.class, ofProcess -> LogBuffer.dropped())
-        .description("Lines of the log that were dropped, since standard error did not take them")
+        .description("Log lines that were dropped because standard error was blocked")
         .register(metrics);
 
     health = new HealthResource(database);

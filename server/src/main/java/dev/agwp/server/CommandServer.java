@@ -39,7 +39,8 @@ final class CommandServer implements OwnServer {
   private static void checkSchema(String url) {
     try (Database database = AgwpDatabase.openToRead(url)) {
       if (!database.isCurrent()) {
-        throw new CannotOpenDatabase("--db has not the schema of this release; take the jar of the newest release that ever ran on it", null);
+        throw new CannotOpenDatabase("--db does not have the schema of this release; use the jar of the newest release that has run on "
+            + "this database", null);
       }
     }
   }

@@ -26,7 +26,7 @@ final class Pem {
     }
     String base64 = found.group(1).replaceAll("\\s", "");
     if (found.find()) {
-      throw new IllegalArgumentException("more than one block BEGIN " + name + "; give a file for each key");
+      throw new IllegalArgumentException("more than one block BEGIN " + name + "; use a separate file for each key");
     }
     try {
       return Base64.getDecoder().decode(base64);

@@ -19,7 +19,7 @@ public final class SigningKey {
     publicHalf = new VerificationKey(kind, PublicHalf.of(key));
     byte[] probe = {1};
     if (!publicHalf.verifies(probe, sign(probe))) {
-      throw new IllegalStateException("the public half of the key does not verify what the private one signs");
+      throw new IllegalStateException("the public key does not verify signatures of the private key");
     }
   }
 
@@ -45,7 +45,7 @@ public final class SigningKey {
         throw new IllegalStateException(everyJdkHasIt);
       }
     }
-    throw new IllegalArgumentException("this is not an Ed25519 or an ECDSA P-256 key as PKCS#8");
+    throw new IllegalArgumentException("this is not an Ed25519 or an ECDSA P-256 key in PKCS#8 format");
   }
 
   /** That of the public half. */

@@ -129,7 +129,7 @@ public record Statement(
       return null;
     }
     if (!token.isIntegralNumber() || !token.canConvertToLong() || token.longValue() < 1 || token.longValue() > TOKEN_MAX) {
-      throw new MalformedAttestation("the predicate has a " + field + " that is not a whole number, 1.." + TOKEN_MAX);
+      throw new MalformedAttestation("the predicate has a " + field + " that is not an integer, 1.." + TOKEN_MAX);
     }
     return token.longValue();
   }

@@ -40,7 +40,7 @@ final class StrictJson {
       }
     } catch (StreamConstraintsException tooMuch) {
       throw new MalformedAttestation(Kind.OVER_LIMIT,
-          what + " is nested deeper than " + DEPTH_MAX + " levels, or holds a name or a number that is too long");
+          what + " is nested deeper than " + DEPTH_MAX + " levels, or contains a name or a number that is too long");
     } catch (JsonProcessingException malformed) {
       throw new MalformedAttestation(what + " is not one well-formed JSON object" + where(malformed));
     }
@@ -50,7 +50,7 @@ final class StrictJson {
   /** @throws MalformedAttestation when the object has no such text */
   static String text(String what, JsonNode object, String field) {
     if (!object.path(field).isTextual()) {
-      throw new MalformedAttestation(what + " has no text " + field);
+      throw new MalformedAttestation(what + " has no string " + field);
     }
     return object.get(field).textValue();
   }

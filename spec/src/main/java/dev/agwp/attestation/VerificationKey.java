@@ -29,7 +29,7 @@ public final class VerificationKey {
    */
   public static VerificationKey ofPem(String pem) {
     if (pem.contains("PRIVATE KEY-----")) {
-      throw new IllegalArgumentException("this is a private key: give its public half, and keep this one where the worker runs");
+      throw new IllegalArgumentException("this is a private key: specify the public key, and keep the private key where the worker runs");
     }
     return ofDer(Pem.block("PUBLIC KEY", pem));
   }
@@ -48,7 +48,7 @@ public final class VerificationKey {
         throw new IllegalStateException(everyJdkHasIt);
       }
     }
-    throw new IllegalArgumentException("this is not an Ed25519 or an ECDSA P-256 key as SubjectPublicKeyInfo");
+    throw new IllegalArgumentException("this is not an Ed25519 or an ECDSA P-256 key in SubjectPublicKeyInfo format");
   }
 
   /**
@@ -59,12 +59,12 @@ public final class VerificationKey {
   public VerificationKey requireSound() {
     try {
       if (CurvePoint.hasSmallOrder(key) || !CurvePoint.isOnItsCurve(key)) {
-        throw new IllegalArgumentException("no private key belongs to this key: it is damaged or a placeholder; "
-            + "write it anew with: openssl pkey -in PRIVATE -pubout");
+        throw new IllegalArgumentException("this key cannot have a private key: it is damaged or a placeholder; export it again with: "
+            + "openssl pkey -in PRIVATE -pubout");
       }
       if (!Arrays.equals(der(), CurvePoint.usualDer(key))) {
-        throw new IllegalArgumentException("this key is written in an unusual way, and so has another id than its signer gives it; "
-            + "write it anew with: openssl pkey -in PRIVATE -pubout");
+        throw new IllegalArgumentException("this key has a non-standard encoding, so its id differs from the id that its signer uses; "
+            + "export it again with: openssl pkey -in PRIVATE -pubout");
       }
       return this;
     } catch (GeneralSecurityException everyJdkHasIt) {

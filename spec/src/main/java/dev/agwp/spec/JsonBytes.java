@@ -52,7 +52,7 @@ final class JsonBytes {
           "must be one well-formed JSON object without duplicate keys, nested at most 64 deep");
     } catch (NumberFormatException tooLarge) {
       // Of an exponent beyond what a BigDecimal can have.
-      throw new MalformedMessage(place, "holds a number whose exponent is out of range");
+      throw new MalformedMessage(place, "contains a number whose exponent is out of range");
     }
     if (tokens.firstToken() != JsonToken.START_OBJECT) {
       throw new MalformedMessage(place, "must be a JSON object");
@@ -64,7 +64,7 @@ final class JsonBytes {
     while (json.nextToken() != null) {
       tokens.copyCurrentEventExact(json);
       if (json.getParsingContext().inRoot() && json.nextToken() != null) {
-        throw new JsonParseException(json, "something follows");
+        throw new JsonParseException(json, "unexpected content follows the object");
       }
     }
   }

@@ -68,7 +68,7 @@ public final class Transcoder {
     try {
       parsed = DynamicMessage.parseFrom(wire.message(message), protobuf);
     } catch (InvalidProtocolBufferException malformed) {
-      throw new MalformedMessage("", "the body is not a well-formed " + message + " message; send one as agwp.proto has it");
+      throw new MalformedMessage("", "the body is not a well-formed " + message + " message; encode it as defined in agwp.proto");
     }
     return JsonBytes.tokens(json(parsed, ""));
   }
@@ -192,7 +192,7 @@ public final class Transcoder {
       throw new MalformedMessage(place, "has the wrong wire type; send a google.protobuf.Timestamp");
     }
     if (seconds < TIMESTAMP_SECONDS_MIN || seconds > TIMESTAMP_SECONDS_MAX || nanos < 0 || nanos > NANOS_MAX) {
-      throw new MalformedMessage(place, "must be a time of the years 1 to 9999 with 0..999999999 nanos");
+      throw new MalformedMessage(place, "must be a time in the years 1 to 9999 with 0..999999999 nanos");
     }
     // The formatter cuts what is finer than a millisecond, towards the past.
     return NODES.textNode(MILLIS_UTC.format(Instant.ofEpochSecond(seconds, nanos).atOffset(ZoneOffset.UTC)));

@@ -60,8 +60,8 @@ public final class Authentication implements ContainerRequestFilter {
     requests = new RateLimit(options.requestsPerSecond(), Duration.ofSeconds(1));
     badCredentials = new BadCredentials(options.badCredentialsPerMinute());
     if (options.exposed() && !asksForCredentials(Deadline.NONE)) {
-      throw new BadAccessOptions("no credentials are asked for, so whoever reaches this server could end any job: make a token first, with "
-          + "`agwp-server token create`, or name an issuer with --jwt-issuer, or authorities with --tls-client-ca");
+      throw new BadAccessOptions("authentication is not configured, so anyone who can reach this server could complete or cancel any job: "
+          + "first create a token with `agwp-server token create`, or specify an issuer with --jwt-issuer, or client CAs with --tls-client-ca");
     }
   }
 
@@ -153,12 +153,12 @@ public final class Authentication implements ContainerRequestFilter {
     }
     if (credentials.isEmpty()) {
       if (!options.allowAnonymous()) {
-        throw unauthenticated("send a credential: Authorization: Bearer and a token");
+        throw unauthenticated("a credential is required: send the header Authorization: Bearer TOKEN");
       }
       return Caller.LOCAL;
     }
     if (!bearer.matches()) {
-      throw unauthenticated("Authorization must be sent once, as Bearer and a token");
+      throw unauthenticated("Authorization must be sent once, in the form Bearer TOKEN");
     }
     return isOurs ? tokens.caller(deadline, bearer.group(1)) : jwts.caller(bearer.group(1));
   }
@@ -175,7 +175,7 @@ public final class Authentication implements ContainerRequestFilter {
 
   private Counter anonymousCalls(String operation) {
     return Counter.builder("agwp.anonymous.calls")
-        .description("Calls without a credential: who would be refused were one asked for")
+        .description("Calls without a credential, which would be rejected if authentication were required")
         .tag("operation", operation)
         .register(metrics);
   }

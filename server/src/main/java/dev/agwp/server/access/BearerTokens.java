@@ -83,7 +83,7 @@ final class BearerTokens {
       database.inTransaction(deadline, tx -> TokenMapper.of(tx).used(id));
     } catch (ApiException unavailable) {
       // The caller is who it is, whether that is written down or not.
-      LOG.debug("the use of token {} was not stored: {}", id, unavailable.getMessage());
+      LOG.debug("could not record the use of token {}: {}", id, unavailable.getMessage());
     }
   }
 

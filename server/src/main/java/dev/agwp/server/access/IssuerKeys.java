@@ -110,7 +110,8 @@ final class IssuerKeys {
   /** They are taken, since released servers do. */
   private static void warnOfShortOnes(JWKSet keys, JWKSet before) {
     keys.getKeys().stream().filter(key -> key instanceof RSAKey && key.size() < RSA_BITS_MIN && !before.getKeys().contains(key))
-        .forEach(key -> LOG.warn("an issuer's RSA key with the kid {} has {} bits, so its JWTs may be forged: have it replaced by one of {}",
+        .forEach(key -> LOG.warn("an issuer's RSA key with the kid {} has only {} bits, so its JWTs could be forged: "
+            + "have it replaced with a key of {} bits",
             key.getKeyID(), key.size(), RSA_BITS_MIN));
   }
 
@@ -132,7 +133,7 @@ final class IssuerKeys {
       // The first token may come just when the file is being written.
       keys.ask(new JWKSelector(new JWKMatcher.Builder().build()));
     } catch (KeySourceException impossible) {
-      throw new IllegalStateException("the keys that were just read are not read again", impossible);
+      throw new IllegalStateException("the keys were just read, but cannot be read again", impossible);
     }
     return keys;
   }
@@ -163,7 +164,7 @@ final class IssuerKeys {
     }
     List<JWK> older = last.select(wanted, lastReadFailed ? outageMsMax : everyMs + dueMsMax);
     if (older.isEmpty()) {
-      throw new JWKSetUnavailableException("the keys of its issuer are still being read");
+      throw new JWKSetUnavailableException("the keys of the token's issuer are still being loaded");
     }
     return older;
   }
@@ -202,7 +203,7 @@ final class IssuerKeys {
     try {
       Map<String, Object> set = JSONObjectUtils.parse(jwks);
       if (!set.containsKey("keys") && set.containsKey("jwks_uri")) {
-        throw new ParseException("this is the issuer's discovery document; give the jwks_uri that stands in it", 0);
+        throw new ParseException("this is the issuer's discovery document; specify the jwks_uri that it contains", 0);
       }
       if (set.get("keys") instanceof List<?> keys) {
         keys.removeIf(key -> key instanceof Map<?, ?> members && isOfAnotherCurve(members));
@@ -212,7 +213,7 @@ final class IssuerKeys {
       }
       return JWKSet.parse(set);
     } catch (NullPointerException | IllegalArgumentException | ClassCastException malformed) {
-      throw new ParseException("a part of it is missing or of another type", 0);
+      throw new ParseException("a field is missing or has the wrong type", 0);
     }
   }
 
@@ -223,7 +224,7 @@ final class IssuerKeys {
 
   /** For a read that has failed. It is logged here and not with each token, since anybody can send those. */
   static KeySourceException unreadable(Object place, Exception why) {
-    LOG.warn("the keys of an issuer cannot be read, and any that were read before are good for an hour: {}: {}", place, why.getMessage());
+    LOG.warn("the keys of an issuer cannot be read; any cached keys stay valid for an hour: {}: {}", place, why.getMessage());
     return new JWKSetUnavailableException(place + ": " + why.getMessage(), why);
   }
 }

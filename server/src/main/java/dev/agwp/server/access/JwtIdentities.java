@@ -88,7 +88,7 @@ final class JwtIdentities {
       jwt.getJWTClaimsSet();
       return jwt;
     } catch (NullPointerException | IllegalArgumentException | ClassCastException malformed) {
-      throw new ParseException("a part of it is missing or of another type", 0);
+      throw new ParseException("a field is missing or has the wrong type", 0);
     }
   }
 

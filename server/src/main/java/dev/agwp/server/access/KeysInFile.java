@@ -28,7 +28,7 @@ final class KeysInFile implements JWKSetSource<SecurityContext> {
       keys.atStart = keys.read();
       return keys;
     } catch (InvalidPathException | IOException | ParseException unreadable) {
-      throw new BadAccessOptions("--jwt-jwks " + name + " is no file with a JWK set, and no https URL: " + unreadable.getMessage());
+      throw new BadAccessOptions("--jwt-jwks " + name + " is neither a JWK set file nor an https URL: " + unreadable.getMessage());
     }
   }
 

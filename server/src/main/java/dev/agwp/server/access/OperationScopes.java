@@ -20,10 +20,10 @@ final class OperationScopes {
 
   private static Set<Scope> scopes(Contract.Operation operation) {
     Set<Scope> scopes = StreamSupport.stream(operation.node().path("x-scopes").spliterator(), false)
-        .map(word -> Scope.of(word.asText()).orElseThrow(() -> new IllegalStateException(operation.id() + " needs no scope that exists")))
+        .map(word -> Scope.of(word.asText()).orElseThrow(() -> new IllegalStateException(operation.id() + " requires an unknown scope")))
         .collect(toUnmodifiableSet());
     if (scopes.isEmpty()) {
-      throw new IllegalStateException(operation.id() + " names no x-scopes");
+      throw new IllegalStateException(operation.id() + " has no x-scopes");
     }
     return scopes;
   }

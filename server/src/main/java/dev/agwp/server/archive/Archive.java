@@ -26,7 +26,7 @@ public final class Archive {
 
   private Archive(Path... folders) {
     this.folders = List.of(folders);
-    watchdog = new FileWatchdog("the folder " + folders[0] + " of the archive");
+    watchdog = new FileWatchdog("the archive directory " + folders[0]);
   }
 
   /** @throws IOException when there is no such folder and it cannot be made */
@@ -34,7 +34,7 @@ public final class Archive {
     Archive archive = new Archive(folder);
     archive.watchdog.run(() -> {
       if (Files.exists(folder) && !Files.isDirectory(folder)) {
-        throw new IOException("the archive must be a folder, and " + folder + " is a file");
+        throw new IOException("the archive must be a directory, but " + folder + " is a file");
       }
       made(folder);
     });
@@ -46,7 +46,7 @@ public final class Archive {
     try {
       return Files.createDirectories(folder);
     } catch (FileSystemException unwritable) {
-      throw new IOException("the folder " + folder + " of the archive cannot be made; see who may write there", unwritable);
+      throw new IOException("the archive directory " + folder + " cannot be created; check the permissions", unwritable);
     }
   }
 

@@ -86,7 +86,7 @@ public final class ArchiveFile implements Closeable {
       addSum(sums, HexFormat.of().formatHex(digested.getMessageDigest().digest()) + "  " + kept.getFileName() + "\n");
     }
     if (!forceNames(day) && forcesNames) {
-      throw new IOException("the folder " + day + " could not be written to its disk");
+      throw new IOException("the directory " + day + " could not be synced to disk");
     }
   }
 
@@ -112,7 +112,7 @@ public final class ArchiveFile implements Closeable {
     try {
       return FileChannel.open(day.resolve(SUMS), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (AccessDeniedException denied) {
-      throw new IOException(day.resolve(SUMS) + " cannot be written; see who may write there", denied);
+      throw new IOException(day.resolve(SUMS) + " cannot be written; check the permissions", denied);
     }
   }
 

@@ -32,7 +32,7 @@ public final class ArchiveLines implements Closeable {
     try {
       reader = new BufferedReader(new InputStreamReader(new GZIPInputStream(Files.newInputStream(file)), StandardCharsets.UTF_8));
     } catch (EOFException | ZipException damaged) {
-      throw new IOException(file + " is damaged: it is no compressed file", damaged);
+      throw new IOException(file + " is damaged: it is not a compressed file", damaged);
     }
   }
 

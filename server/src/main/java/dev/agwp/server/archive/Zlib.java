@@ -47,7 +47,7 @@ public final class Zlib {
         if (inflater.needsDictionary()) {
           inflater.setDictionary(dictionary);
         } else if (more == 0 && !inflater.finished() || bytes.size() > bytesMax) {
-          throw new DataFormatException("they end too early, or stand for more than " + bytesMax + " bytes");
+          throw new DataFormatException("the data is truncated, or expands to more than " + bytesMax + " bytes");
         }
       }
       return bytes.toByteArray();

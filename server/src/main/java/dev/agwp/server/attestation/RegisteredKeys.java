@@ -51,10 +51,11 @@ public final class RegisteredKeys {
       throw new IllegalArgumentException(principal + " has " + KEYS_OF_PRINCIPAL_MAX + " keys that are not revoked; revoke one first");
     }
     if (known.revokedAt() != null) {
-      throw new IllegalArgumentException("the key " + key.id() + " was revoked, which is for ever; make a new one");
+      throw new IllegalArgumentException("the key " + key.id() + " was permanently revoked; create a new one");
     }
     if (!known.principal().equals(principal)) {
-      throw new IllegalArgumentException("the key " + key.id() + " is of the principal " + known.principal() + "; a key is of one alone");
+      throw new IllegalArgumentException("the key " + key.id() + " belongs to the principal " + known.principal()
+          + "; a key can have only one principal");
     }
   }
 
@@ -72,7 +73,7 @@ public final class RegisteredKeys {
   }
 
   private static IllegalArgumentException unknown(String keyId) {
-    return new IllegalArgumentException("no key has the id " + keyId + "; agwp-server key list shows those there are");
+    return new IllegalArgumentException("no key has the id " + keyId + "; agwp-server key list shows the registered keys");
   }
 
   /** All there ever were, by principal. */

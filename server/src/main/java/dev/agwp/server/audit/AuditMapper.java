@@ -43,7 +43,7 @@ public interface AuditMapper {
   default HeadRow head() {
     HeadRow head = findHead();
     if (head == null) {
-      throw new IllegalStateException("the head of the audit log is gone: agwp-server audit verify tells what is left");
+      throw new IllegalStateException("the head of the audit log is missing: run agwp-server audit verify to check the remaining events");
     }
     return head;
   }

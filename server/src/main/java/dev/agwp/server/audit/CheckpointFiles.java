@@ -53,7 +53,7 @@ public final class CheckpointFiles implements AutoCloseable {
   public CheckpointFiles(Database database, CheckpointKey key, Path folder) throws IOException {
     this.database = database;
     this.key = key;
-    watchdog = new FileWatchdog("the folder " + folder + " of checkpoints");
+    watchdog = new FileWatchdog("the checkpoint directory " + folder);
     this.folder = watchdog.get(() -> Files.createDirectories(folder));
     refuseOlderCopy();
   }
@@ -73,9 +73,9 @@ public final class CheckpointFiles implements AutoCloseable {
     for (Path file : files) {
       boolean isLater = withUsualDigits(file.getFileName().toString()).compareTo(name(head.seq())) > 0;
       if (isLater && (restoredAt == null || Files.getLastModifiedTime(file).toMillis() > restoredAt) && watchdog.get(() -> isOf(head, file))) {
-        throw new CannotOpenDatabase("the database is older than the checkpoint " + file + ". Where it was restored from a backup it would give "
-            + "out fencing tokens for a second time: run `agwp-server restored` first. Where you did, and copied this folder since, move that "
-            + "file away. Where a copy of the database wrote there, give it another folder", null);
+        throw new CannotOpenDatabase("the database is older than the checkpoint " + file + ". If it was restored from a backup, "
+            + "it would issue fencing tokens twice: run `agwp-server restored` first. If you already did, and copied this directory afterwards, "
+            + "move that file away. If a copy of the database wrote the checkpoint, give the copy its own directory", null);
       }
     }
   }
@@ -117,7 +117,8 @@ public final class CheckpointFiles implements AutoCloseable {
     } catch (IOException unwritable) {
       failing = true;
       // The JDK's message is often the file alone.
-      folderFails.log("could not write a checkpoint of the audit log, trying again: {}. Has {} room, and may the user {} write there?", unwritable,
+      folderFails.log("could not write a checkpoint of the audit log, trying again: {}. "
+          + "Check that {} has free space and is writable by the user {}", unwritable,
           folder, System.getProperty("user.name"));
       writtenNanos = System.nanoTime();
     } catch (ApiException | PersistenceException | IllegalStateException failed) {
@@ -135,7 +136,8 @@ public final class CheckpointFiles implements AutoCloseable {
     Path file = folder.resolve(name(head.seq()));
     Path draft = folder.resolve(file.getFileName() + "." + UUID.randomUUID() + ".tmp");
     if (Files.exists(file) && saysOtherwise(file, head)) {
-      LOG.error("the audit log is not the one of the checkpoint {}, which is kept; is --db right? Then `agwp-server audit verify --since` it", file);
+      LOG.error("the audit log does not match the checkpoint {}, which is kept. Check --db, "
+          + "then run `agwp-server audit verify --since` with that checkpoint", file);
     } else {
       try {
         Files.writeString(draft, key.sign(head.checkpoint()), StandardOpenOption.CREATE_NEW, StandardOpenOption.DSYNC);

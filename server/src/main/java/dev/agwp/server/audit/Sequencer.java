@@ -72,7 +72,7 @@ public final class Sequencer implements AutoCloseable {
     try {
       return database.inTransaction(tx -> AuditMapper.of(tx).lockHead(seals.head().seq()) == null ? 0 : seals.write(tx));
     } catch (Overtaken byAnother) {
-      LOG.debug("left to another server: {}", byAnother.getMessage());
+      LOG.debug("leaving the sealing to another server: {}", byAnother.getMessage());
       return 0;
     }
   }
@@ -82,7 +82,7 @@ public final class Sequencer implements AutoCloseable {
     private static final long serialVersionUID = 1;
 
     private Overtaken(HeadRow head) {
-      super("another server has sealed after event " + head.seq());
+      super("another server has sealed the events after event " + head.seq());
     }
   }
 

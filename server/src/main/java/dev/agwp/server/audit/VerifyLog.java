@@ -168,7 +168,7 @@ public final class VerifyLog {
     }
     if (!cut.isVouchedFor(head, signers)) {
       return found(Tampering.DELETION, "events 1 to " + cut.seq() + " are missing, and no checkpoint "
-          + (signers.isEmpty() ? "stands for them" : "that the key of --key has signed stands for them"));
+          + (signers.isEmpty() ? "covers them" : "signed by --key covers them"));
     }
     goTo(cut.seq(), cut.chainHash());
     cutOff = seq;
@@ -222,7 +222,7 @@ public final class VerifyLog {
       return null;
     }
     if (firstBad == null) {
-      throw new IOException("no file goes on behind event " + ends.keySet().stream().reduce((one, last) -> last).orElseThrow()
+      throw new IOException("no archive file continues after event " + ends.keySet().stream().reduce((one, last) -> last).orElseThrow()
           + ", and the log begins after event " + cut.seq());
     }
     return firstBad;
@@ -242,7 +242,7 @@ public final class VerifyLog {
     try {
       return Long.parseLong(file.getFileName().toString().substring(head.archivePrefix().length()).split("-")[which]);
     } catch (NumberFormatException | IndexOutOfBoundsException renamed) {
-      throw new IOException(file + " does not say in its name which events it has", renamed);
+      throw new IOException("the name of " + file + " does not contain a range of events", renamed);
     }
   }
 
@@ -261,14 +261,14 @@ public final class VerifyLog {
       for (JsonNode line = lines.next(); line != null; line = lines.next()) {
         EventRow event = EventRow.of(line);
         Verdict bad = event.isToldBy(line) ? badEvent(event)
-            : found(Tampering.EDIT, "what the line of event " + event.seq() + " tells is not what was sealed");
+            : found(Tampering.EDIT, "the archived line of event " + event.seq() + " does not match what was sealed");
         if (bad != null) {
           return new Verdict(bad.events(), bad.tampering(), bad.message() + " (in " + file.getFileName() + ")");
         }
       }
       return null;
     } catch (IllegalArgumentException noEvent) {
-      throw new IOException(file + " is damaged: event " + (seq + 1) + " is none", noEvent);
+      throw new IOException(file + " is damaged: event " + (seq + 1) + " is malformed", noEvent);
     }
   }
 
@@ -276,15 +276,15 @@ public final class VerifyLog {
   private Verdict badEvent(EventRow event) {
     long next = seq + 1;
     if (event.seq() < next) {
-      return found(Tampering.EDIT, "an event stands at " + event.seq() + ", before the first: nothing is ever sealed there");
+      return found(Tampering.EDIT, "an event has the sequence number " + event.seq() + ", before the first event: such a number is never sealed");
     }
     if (event.seq() != next) {
-      return found(Tampering.DELETION, "event " + next + " is missing: event " + event.seq() + " is the next there is");
+      return found(Tampering.DELETION, "event " + next + " is missing: the next event is " + event.seq());
     }
     byte[] hash = Chain.next(chain, next, Chain.leaf(event.preimage()));
     if (!Arrays.equals(hash, event.chainHash())) {
       return found(Tampering.EDIT,
-          "event " + next + " does not give its hash; it says now " + described(event) + ", and events before it are as they were sealed");
+          "event " + next + " does not match its hash; it now describes " + described(event) + ", and the events before it are intact");
     }
     seq = next;
     chain = hash;
@@ -295,8 +295,8 @@ public final class VerifyLog {
   private Verdict badCheckpoint() {
     for (Checkpoint checkpoint : bySize.getOrDefault(seq, List.of())) {
       if (!Arrays.equals(checkpoint.hash(), chain)) {
-        return new Verdict(seq - 1, Tampering.FORK, "the chain up to event " + seq + " is whole, but is not the one of the checkpoint of that size; "
-            + "an event at or before it is another");
+        return new Verdict(seq - 1, Tampering.FORK, "the chain up to event " + seq
+            + " is consistent, but does not match the checkpoint of that size; that event or an earlier one was replaced");
       }
     }
     return null;
@@ -305,17 +305,17 @@ public final class VerifyLog {
   private Verdict atTheEnd(HeadRow head) {
     for (Checkpoint checkpoint : checkpoints) {
       if (!checkpoint.origin().equals(head.checkpoint().origin())) {
-        return found(Tampering.FORK, "the checkpoint is of " + checkpoint.origin() + ", and this log is " + head.checkpoint().origin());
+        return found(Tampering.FORK, "the checkpoint is for " + checkpoint.origin() + ", but this log is " + head.checkpoint().origin());
       }
       if (checkpoint.size() > seq) {
-        return found(Tampering.TRUNCATION, "the log ends at event " + seq + ", and a checkpoint covers " + checkpoint.size());
+        return found(Tampering.TRUNCATION, "the log ends at event " + seq + ", but a checkpoint covers " + checkpoint.size());
       }
     }
     if (head.seq() > seq) {
-      return found(Tampering.TRUNCATION, "the log ends at event " + seq + ", and its head says " + head.seq());
+      return found(Tampering.TRUNCATION, "the log ends at event " + seq + ", but its head is at " + head.seq());
     }
     if (head.seq() < seq || !Arrays.equals(head.chainHash(), chain)) {
-      return found(Tampering.FORK, "the chain up to event " + seq + " is whole, but is not the one of the head, which says " + head.seq());
+      return found(Tampering.FORK, "the chain up to event " + seq + " is consistent, but does not match the head, which is at " + head.seq());
     }
     return new Verdict(seq, null, null);
   }
@@ -326,7 +326,7 @@ public final class VerifyLog {
   }
 
   private Verdict headIsGone() {
-    return found(Tampering.TRUNCATION, "the head of the log is gone");
+    return found(Tampering.TRUNCATION, "the head of the log is missing");
   }
 
   private Verdict found(Tampering tampering, String message) {

@@ -62,7 +62,7 @@ public final class Background {
     } catch (RuntimeException | Error unforeseen) {
       if (System.nanoTime() - nextToldNanos >= 0) {
         nextToldNanos = System.nanoTime() + TOLD_EVERY_NANOS;
-        LOG.error("{} failed, and tries again; this is told once a minute", Thread.currentThread().getName(), unforeseen);
+        LOG.error("{} failed and will retry; this is logged at most once a minute", Thread.currentThread().getName(), unforeseen);
       }
       return false;
     }

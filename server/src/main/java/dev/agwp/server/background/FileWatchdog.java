@@ -53,7 +53,8 @@ public final class FileWatchdog {
 
   private CompletableFuture<Void> hangsUntil(CompletableFuture<Void> ended) {
     hanging.incrementAndGet();
-    LOG.warn("{} hangs: no answer in {} s. Is its disk or mount lost? It goes on when that is back", what, HANGS_AFTER_SECONDS);
+    LOG.warn("{} hangs: no response in {} s. Check its disk or mount; the operation continues when that is available again", what,
+        HANGS_AFTER_SECONDS);
     return ended.thenRun(() -> {
       hanging.decrementAndGet();
       LOG.info("{} no longer hangs", what);

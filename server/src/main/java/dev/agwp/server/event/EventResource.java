@@ -74,7 +74,7 @@ public final class EventResource implements EventsApi {
       return after;
     }
     if (!EVENT_ID.matcher(id).matches()) {
-      throw new ApiException(INVALID_ARGUMENT, "Last-Event-ID must be the id of an event, a whole number, got " + Quoted.text(id));
+      throw new ApiException(INVALID_ARGUMENT, "Last-Event-ID must be the id of an event, an integer, got " + Quoted.text(id));
     }
     return Long.valueOf(id);
   }

@@ -45,7 +45,7 @@ final class EventStream {
       write(page);
       waiters.next(Deadline.NONE, reader, page.getLastSeq()).whenComplete(this::goOn);
     } catch (IOException | UncheckedIOException left) {
-      LOG.debug("a reader of events has left: {}", left.getMessage());
+      LOG.debug("an event stream client has disconnected: {}", left.getMessage());
     }
   }
 

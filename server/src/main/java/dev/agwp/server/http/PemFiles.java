@@ -60,11 +60,11 @@ public final class PemFiles {
       Certificate[] all = CertificateFactory.getInstance("X.509")
           .generateCertificates(new ByteArrayInputStream(withoutOthers(pem))).toArray(Certificate[]::new);
       if (all.length == 0) {
-        throw new IOException(file + " holds no certificate; it must hold PEM, BEGIN CERTIFICATE");
+        throw new IOException(file + " contains no certificate; it must be PEM with BEGIN CERTIFICATE");
       }
       return all;
     } catch (GeneralSecurityException malformed) {
-      throw new IOException(file + " does not hold certificates as PEM: " + malformed.getMessage(), malformed);
+      throw new IOException(file + " does not contain valid PEM certificates: " + malformed.getMessage(), malformed);
     }
   }
 
@@ -78,7 +78,7 @@ public final class PemFiles {
     } catch (NoSuchFileException missing) {
       throw new IOException("there is no file " + file, missing);
     } catch (AccessDeniedException denied) {
-      throw new IOException(file + " may not be read by the user " + System.getProperty("user.name"), denied);
+      throw new IOException(file + " is not readable by the user " + System.getProperty("user.name"), denied);
     } catch (IOException unreadable) {
       throw new IOException(file + " cannot be read: " + unreadable.getMessage(), unreadable);
     }

@@ -55,7 +55,7 @@ final class RequestLog implements ContainerResponseFilter {
 
   private Timer timer(Answered answered) {
     return Timer.builder("agwp.operation")
-        .description("Time to answer an operation; a claim that waits for a job includes the wait")
+        .description("Response time of an operation, including the time that a claim waits for a job")
         .tags("operation", answered.operation(), "outcome", answered.outcome())
         .serviceLevelObjectives(BUCKETS)
         .register(metrics);

@@ -79,9 +79,9 @@ public final class TlsFiles implements AutoCloseable {
   /** Has the metrics tell from when until when what is shown is valid. */
   public void measure(MeterRegistry metrics) {
     Gauge.builder("agwp.tls.not.before.timestamp", () -> endsFirst.getNotBefore().toInstant().getEpochSecond()).baseUnit("seconds")
-        .description("When the certificate began that ends first of those that are shown").register(metrics);
+        .description("Start of validity of the served certificate that expires first").register(metrics);
     Gauge.builder("agwp.tls.not.after.timestamp", () -> endsFirst.getNotAfter().toInstant().getEpochSecond()).baseUnit("seconds")
-        .description("When the first of the certificates that are shown ends").register(metrics);
+        .description("Expiry time of the served certificate that expires first").register(metrics);
   }
 
   public SSLEngine createSSLEngine() {
@@ -93,7 +93,7 @@ public final class TlsFiles implements AutoCloseable {
     try {
       engine.beginHandshake();
     } catch (SSLException noProtocol) {
-      throw new IllegalStateException("this Java speaks neither TLS 1.2 nor 1.3", noProtocol);
+      throw new IllegalStateException("this Java runtime supports neither TLS 1.2 nor 1.3", noProtocol);
     }
     // The handshake that has begun still wants one. While the engine does too, the JDK takes the warning no_certificate behind a certificate for
     // a reason not to ask for the proof of its key, and goes on to call it verified: anybody could show that of another (ADR-0062).
@@ -116,11 +116,11 @@ public final class TlsFiles implements AutoCloseable {
       // Once for each content, good or not: a pair is written as two files, and is whole with the second.
       seen = now;
       use(now);
-      LOG.info("the TLS files have changed and are used from now on: {}", options.certificate());
+      LOG.info("the TLS files have changed and were reloaded: {}", options.certificate());
     } catch (IOException unusable) {
       if (!unusable.getMessage().equals(told)) {
         told = unusable.getMessage();
-        LOG.warn("the TLS files cannot be used as they are now, those of before still are: {}", told);
+        LOG.warn("the changed TLS files cannot be used, so the previous ones stay in use: {}", told);
       }
     }
   }
@@ -151,7 +151,7 @@ public final class TlsFiles implements AutoCloseable {
       }
       return context;
     } catch (KeyStoreException noChain) {
-      throw new IOException(options.certificate() + " must hold the server's certificate, then that of its authority, and so on, each once: "
+      throw new IOException(options.certificate() + " must contain the server's certificate, followed by its CA chain in order, without duplicates: "
           + noChain.getMessage(), noChain);
     } catch (GeneralSecurityException unusable) {
       throw new IOException("TLS with " + options.certificate() + ": " + unusable.getMessage(), unusable);
@@ -170,8 +170,8 @@ public final class TlsFiles implements AutoCloseable {
     String algorithm = certificate.getPublicKey().getAlgorithm();
     Matcher block = KEY.matcher(new String(pem, StandardCharsets.ISO_8859_1));
     if (!block.find()) {
-      throw new IOException(options.key() + " holds no key as PKCS#8 PEM, BEGIN PRIVATE KEY, without a password; "
-          + "openssl pkcs8 -topk8 -nocrypt makes one of other keys");
+      throw new IOException(options.key()
+          + " contains no unencrypted PKCS#8 PEM key (BEGIN PRIVATE KEY); convert other keys with openssl pkcs8 -topk8 -nocrypt");
     }
     try {
       PrivateKey key = KeyFactory.getInstance(algorithm)

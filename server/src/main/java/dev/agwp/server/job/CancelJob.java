@@ -50,7 +50,7 @@ public final class CancelJob {
     } while (job.isQueued() || job.isClaimed());
     // Cancelled before: the repeat of a call whose answer was lost.
     if (!job.state().equals("cancelled")) {
-      throw new ApiException(FAILED_PRECONDITION, "job " + jobId + " has ended as " + job.state() + " already").because(LostClaim.ended(job.state()));
+      throw new ApiException(FAILED_PRECONDITION, "job " + jobId + " has already finished as " + job.state()).because(LostClaim.ended(job.state()));
     }
     return job;
   }

@@ -85,7 +85,7 @@ public final class CompleteJob {
       countedQueues.add(queue);
     }
     Counter.builder("agwp.attestations")
-        .description("Completions that ended a job, by what attestation they carried")
+        .description("Completions that finished a job, by the kind of attestation")
         .tag("queue", countedQueues.contains(queue) ? queue : "*")
         .tag("kind", completion.evidence() == null ? "none" : completion.evidence().kind())
         .register(metrics)

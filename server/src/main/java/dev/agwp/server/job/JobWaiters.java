@@ -71,7 +71,7 @@ public final class JobWaiters implements AutoCloseable {
       database.read(tx -> JobMapper.of(tx).endedAmong(jobIds.toArray(String[]::new)))
           .forEach(ended -> waiters.of(ended).forEach(waiter -> waiter.answer().complete(true)));
     } catch (ApiException | PersistenceException databaseFailed) {
-      LOG.debug("could not look for jobs that ended, trying again: {}", databaseFailed.getMessage());
+      LOG.debug("could not poll for finished jobs, trying again: {}", databaseFailed.getMessage());
     }
   }
 

@@ -52,7 +52,7 @@ public final class LostClaim {
       return lost(call, code, NOT_HOLDER, "it is queued again");
     }
     if (!job.state().equals("claimed")) {
-      return lost(call, code, ended(job.state()), "it has ended as " + job.state());
+      return lost(call, code, ended(job.state()), "it has finished as " + job.state());
     }
     if (!call.holder().name().equals(job.claimedBy())) {
       return lost(call, code, NOT_HOLDER, "it has another holder");

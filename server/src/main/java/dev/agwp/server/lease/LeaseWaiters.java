@@ -141,7 +141,7 @@ public final class LeaseWaiters implements AutoCloseable {
       blocked.removeAll(given(inOrder));
       inOrder.stream().filter(waiter -> !blocked.contains(waiter.ticket())).forEach(this::tryNow);
     } catch (ApiException | PersistenceException databaseFailed) {
-      LOG.debug("could not look for free paths, trying again: {}", databaseFailed.getMessage());
+      LOG.debug("could not poll for free paths, trying again: {}", databaseFailed.getMessage());
       over.forEach(this::tryNow);
     }
   }
@@ -266,7 +266,7 @@ public final class LeaseWaiters implements AutoCloseable {
         database.inTransaction(tx -> Tickets.keep(tx, tickets));
       }
     } catch (ApiException | PersistenceException databaseFailed) {
-      LOG.debug("could not keep {} tickets, trying again: {}", tickets.size(), databaseFailed.getMessage());
+      LOG.debug("could not renew {} tickets, trying again: {}", tickets.size(), databaseFailed.getMessage());
     }
     keptNanos = System.nanoTime();
   }

@@ -64,13 +64,13 @@ public final class RepoPath {
   /** What the path must be; null when it is. */
   private static String fault(String path) {
     if (path.startsWith("/")) {
-      return "must be relative, without a slash at its start";
+      return "must be relative, without a leading slash";
     }
     if (path.indexOf('\\') >= 0 || path.chars().anyMatch(Character::isISOControl)) {
-      return "must hold no backslash and no control character";
+      return "must not contain a backslash or a control character";
     }
     if (!Normalizer.isNormalized(path, Normalizer.Form.NFC)) {
-      return "must be in Unicode's form NFC";
+      return "must be in Unicode normalization form NFC";
     }
     if (path.getBytes(StandardCharsets.UTF_8).length > BYTES_MAX) {
       return "must be at most " + BYTES_MAX + " bytes of UTF-8";
@@ -81,7 +81,7 @@ public final class RepoPath {
     }
     for (String segment : segments) {
       if (segment.isEmpty() || segment.equals(".") || segment.equals("..")) {
-        return "must have no segment that is empty, '.' or '..'";
+        return "must not have a segment that is empty, '.' or '..'";
       }
     }
     return null;

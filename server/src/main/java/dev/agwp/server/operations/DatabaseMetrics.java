@@ -17,11 +17,11 @@ final class DatabaseMetrics implements MultiCollector {
 
   @Override
   public MetricSnapshots collect() {
-    GaugeSnapshot.Builder bytes = gauge("agwp_database_bytes", "What a table takes of the disk, with its indexes");
-    GaugeSnapshot.Builder dead = gauge("agwp_database_dead_rows", "Rows that were changed or deleted and whose space is not free yet");
-    GaugeSnapshot.Builder free = gauge("agwp_database_free_bytes", "What is free within the file of the database");
+    GaugeSnapshot.Builder bytes = gauge("agwp_database_bytes", "Disk space used by a table, including its indexes");
+    GaugeSnapshot.Builder dead = gauge("agwp_database_dead_rows", "Updated or deleted rows whose space has not been reclaimed yet");
+    GaugeSnapshot.Builder free = gauge("agwp_database_free_bytes", "Free space within the database file");
     GaugeSnapshot.Builder oldest = gauge("agwp_database_oldest_transaction_age_seconds",
-        "Since when the oldest transaction is open: what was deleted since is not free");
+        "Age of the oldest open transaction, which prevents reclaiming rows deleted since it began");
     List<SizeRow> sizes = database.read(tx -> tx.mapper(DatabaseMapper.class).sizes());
     for (SizeRow table : sizes) {
       add(bytes, table.name(), table.bytes());

@@ -34,7 +34,7 @@ public final class HealthResource implements AutoCloseable {
   @GET
   @Path("readyz")
   public String ready() {
-    String fault = draining ? "this server stops soon" : database.fault();
+    String fault = draining ? "this server is shutting down" : database.fault();
     if (fault != null) {
       throw new ApiException(UNAVAILABLE, fault);
     }

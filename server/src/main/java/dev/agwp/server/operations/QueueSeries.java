@@ -35,7 +35,7 @@ final class QueueSeries {
       line(series, "\",state=\"queued\"} ", load.queued(), text);
       line(series, "\",state=\"succeeded\"} ", load.succeeded(), text);
     }
-    head(AGE, "Since when the oldest claimable job of a queue could have been claimed", text);
+    head(AGE, "Seconds since the oldest claimable job of a queue became claimable", text);
     for (QueueLoad load : loads) {
       // A queue with nothing to claim keeps nobody waiting; a gap in the series would hide that from an alert.
       line(AGE + "{queue=\"" + escaped(load.queue()), "\"} ", Objects.requireNonNullElse(load.oldestClaimableAgeSeconds(), 0L), text);

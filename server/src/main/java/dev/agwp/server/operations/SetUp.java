@@ -29,7 +29,7 @@ public record SetUp(boolean readOnly, String encoding, boolean commitsWait, bool
     try {
       warnings(database).forEach(LOG::warn);
     } catch (ApiException | PersistenceException databaseFailed) {
-      LOG.warn("could not look how the database is set up: {}", databaseFailed.getMessage());
+      LOG.warn("could not check the database configuration: {}", databaseFailed.getMessage());
     }
   }
 

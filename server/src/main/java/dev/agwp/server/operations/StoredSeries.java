@@ -36,7 +36,7 @@ public final class StoredSeries {
     this.queues = queues;
     this.database = database;
     Gauge.builder("agwp.audit.unsealed.age", audit::unsealedAgeSeconds)
-        .description("How long the oldest event that is not sealed yet has waited")
+        .description("Age of the oldest unsealed event")
         .baseUnit("seconds")
         .register(metrics);
     // Series that are never the same: as meters of the registry each would be made, named and looked up for every scrape.
@@ -72,22 +72,23 @@ public final class StoredSeries {
     List<UnfencedRow> unfenced = queues.unfenced();
     List<FaultRow> faults = queues.attestationFaults();
     return MetricSnapshots.of(
-        gauge("agwp_unfenced_calls", "Calls of holders without a fencing token, by whom",
+        gauge("agwp_unfenced_calls", "Calls by holders without a fencing token, by caller",
             unfenced.stream().map(row -> point(row.calls(), who(row)))),
-        gauge("agwp_unfenced_last_call_timestamp_seconds", "When the latest call without a fencing token was, in seconds since 1970",
+        gauge("agwp_unfenced_last_call_timestamp_seconds", "Time of the latest call without a fencing token, in seconds since 1970",
             unfenced.stream().map(row -> point(row.lastAt() / MS_PER_SECOND, who(row)))),
-        gauge("agwp_attestation_faults", "Completions whose evidence would be refused where attestations are required, by whom and why",
+        gauge("agwp_attestation_faults", "Completions whose attestation would be rejected if the queue required one, by caller and cause",
             faults.stream().map(row -> point(row.completions(), who(row)))),
-        gauge("agwp_attestation_faults_last_timestamp_seconds", "When the latest completion with such evidence was, in seconds since 1970",
+        gauge("agwp_attestation_faults_last_timestamp_seconds", "Time of the latest completion with an invalid attestation, in seconds since 1970",
             faults.stream().map(row -> point(row.lastAt() / MS_PER_SECOND, who(row)))));
   }
 
   private MetricSnapshots ofStalledWork() {
     StalledWork stalled = database.read(tx -> tx.mapper(DatabaseMapper.class).stalledWork());
     return MetricSnapshots.of(
-        gauge("agwp_webhooks_failing", "Webhooks whose receivers fail, or refuse for long", stalled.failingWebhooks()),
-        gauge("agwp_webhooks_unattended", "Webhooks with new events that no server has turned to for a minute", stalled.unattendedWebhooks()),
-        gauge("agwp_schedules_overdue_seconds", "Since when the oldest run of a schedule is due", stalled.scheduleOverdueMs() / MS_PER_SECOND));
+        gauge("agwp_webhooks_failing", "Webhooks with ten consecutive failures, a 410, or a Retry-After over five minutes",
+            stalled.failingWebhooks()),
+        gauge("agwp_webhooks_unattended", "Webhooks with new events that no server has handled for a minute", stalled.unattendedWebhooks()),
+        gauge("agwp_schedules_overdue_seconds", "Delay of the most overdue schedule", stalled.scheduleOverdueMs() / MS_PER_SECOND));
   }
 
   private static GaugeSnapshot gauge(String name, String help, double value) {

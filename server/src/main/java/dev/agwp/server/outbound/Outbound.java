@@ -112,7 +112,7 @@ public final class Outbound {
       return onASilentConnection(bytesMax, call);
     } catch (IOException | IllegalStateException | IllegalArgumentException failed) {
       // The last is how the library tells of a status that there cannot be.
-      throw new IOException(request.isCancelled() ? "no answer within " + secondsMax + " seconds" : failed.getMessage(), failed);
+      throw new IOException(request.isCancelled() ? "no response within " + secondsMax + " seconds" : failed.getMessage(), failed);
     } finally {
       answered.complete(true);
     }

@@ -48,7 +48,7 @@ final class ReadLimit {
         public int read(byte[] into, int from, int length) throws IOException {
           ReadLimit limit = OF_CALL.get();
           if (limit.ofCall > limit.bytesMax) {
-            throw new IOException("it sends more than " + limit.bytesMax + " bytes");
+            throw new IOException("the response has more than " + limit.bytesMax + " bytes");
           }
           int count = all.read(into, from, length);
           bytes += Math.max(0, count);

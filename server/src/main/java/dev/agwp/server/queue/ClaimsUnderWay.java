@@ -33,7 +33,7 @@ final class ClaimsUnderWay {
       open.keySet().retainAll(writers(deadline));
     }
     if (!open.isEmpty()) {
-      warning.log("a transaction from before the change of queue {} is still open; if it is a claim, it may yet be given jobs", queue);
+      warning.log("a transaction that began before queue {} was changed is still open; if it is a claim, it may still receive jobs", queue);
     }
   }
 

@@ -18,7 +18,7 @@ public final class EndedCounts implements AutoCloseable {
   private static final int CHANGES_MAX = 20_000;
 
   private final Database database;
-  private final RepeatedFailure failure = new RepeatedFailure(EndedCounts.class, "add up ended jobs");
+  private final RepeatedFailure failure = new RepeatedFailure(EndedCounts.class, "update the counts of finished jobs");
   private final RepeatedWork repeated = new RepeatedWork("agwp-ended-counts", EVERY_MS, last -> add());
 
   public EndedCounts(Database database) {
@@ -35,7 +35,7 @@ public final class EndedCounts implements AutoCloseable {
   private void add() {
     try {
       while (database.inTransaction(tx -> QueueMapper.of(tx).addEnded(CHANGES_MAX)) == CHANGES_MAX) {
-        LOG.debug("many jobs have ended at once, adding more");
+        LOG.debug("many jobs finished concurrently, counting the next batch");
       }
     } catch (ApiException | PersistenceException databaseFailed) {
       failure.log(databaseFailed);

@@ -51,7 +51,7 @@ public final class LimitedQueues implements AutoCloseable {
       }
       locks.freed(database).forEach(signals::mayBeClaimable);
     } catch (ApiException | PersistenceException databaseFailed) {
-      LOG.debug("could not look for limited queues, trying again: {}", databaseFailed.getMessage());
+      LOG.debug("could not poll for queues with limits, trying again: {}", databaseFailed.getMessage());
     }
   }
 

@@ -49,7 +49,7 @@ final class QueueLocks {
     }
     List<String> held = database.inTransaction(tx -> QueueMapper.of(tx).lockUnlessHeld(doubtful));
     if (!held.isEmpty()) {
-      warning.log("nothing is claimed from {}: another session holds the row of the queue. agwp-server doctor --db names it", held);
+      warning.log("no jobs can be claimed from {}: another session has locked the queue's row. agwp-server doctor --db identifies the session", held);
     }
     List<String> free = doubtful.stream().filter(queue -> !held.contains(queue)).toList();
     free.forEach(waitedForInVain::remove);

@@ -96,7 +96,7 @@ public final class UpdateQueue {
       return database.browse(context.deadline(), tx -> QueueDemand.of(tx, List.of(queue.getQueue()))).get(0).addTo(queue);
     } catch (ApiException | PersistenceException databaseFailed) {
       // The change is stored, which a refusal would deny.
-      LOG.warn("queue {} is changed, but claims from before could not be waited for: {}", queue.getQueue(), databaseFailed.getMessage());
+      LOG.warn("queue {} was changed, but waiting for claims in progress failed: {}", queue.getQueue(), databaseFailed.getMessage());
       return queue;
     }
   }

@@ -39,7 +39,7 @@ public final class Bulkhead {
       // It may have been written together with others before it came here.
       return Deadline.exceeded();
     }
-    warning.log("calls are refused: lists, counts, batches or acquires keep the database busy, or wait for it");
+    warning.log("calls are being rejected: lists, counts, batches or lease requests are keeping the database busy, or are waiting for it");
     return FULL;
   }
 

@@ -69,7 +69,7 @@ final class ArchivedEvents {
 
   private static IllegalStateException brokenBehind(Database database, long seq) {
     return new IllegalStateException(database.read(tx -> AuditMapper.of(tx).cut()).seq() > seq
-        ? "a server has cut the audit log behind event " + seq + " while it was read; try again"
-        : "the audit log is not as it was sealed behind event " + seq + ", which agwp-server audit verify tells more of");
+        ? "a server truncated the audit log after event " + seq + " while it was being read; try again"
+        : "the audit log was altered after event " + seq + "; run agwp-server audit verify for details");
   }
 }

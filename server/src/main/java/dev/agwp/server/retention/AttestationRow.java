@@ -18,7 +18,7 @@ public record AttestationRow(String jobId, String mediaType, byte[] body) {
     try {
       return body.decoded();
     } catch (IllegalStateException damaged) {
-      LOG.warn("the attestation of job {} is archived as it is stored: {}", jobId, damaged.getMessage());
+      LOG.warn("the attestation of job {} is archived without decoding: {}", jobId, damaged.getMessage());
       return body.bytes();
     }
   }

@@ -84,7 +84,7 @@ public final class CutLog implements AutoCloseable {
       turn.release();
     } catch (ApiException | PersistenceException | IOException | IllegalStateException failed) {
       long minutes = turn.restAfterFailure().toMinutes();
-      LOG.warn("could not cut the audit log, trying again in {} min: {}", minutes, failed.getMessage());
+      LOG.warn("could not truncate the audit log, trying again in {} min: {}", minutes, failed.getMessage());
     }
   }
 
@@ -128,8 +128,8 @@ public final class CutLog implements AutoCloseable {
   /** The next cut signs for this one too, and who owns the database can write any. */
   private void checkSigned(CutRow cut, HeadRow head) {
     if (cut.seq() != 0 && !cut.isVouchedFor(head, Stream.concat(Stream.of(key), otherKeys.stream()).toList())) {
-      throw new IllegalStateException("--audit-key has not signed for events 1 to " + cut.seq() + ", which were cut off. If you have replaced that "
-          + "key, give the public half of the old one with --audit-other-key; else somebody has tampered with the log");
+      throw new IllegalStateException("--audit-key did not sign the checkpoint of the truncated events 1 to " + cut.seq()
+          + ". If you replaced that key, specify the old public key with --audit-other-key; otherwise the log has been tampered with");
     }
   }
 

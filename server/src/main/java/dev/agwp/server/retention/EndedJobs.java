@@ -40,7 +40,7 @@ public final class EndedJobs implements AutoCloseable {
   private static final long EVERY_MS = 1_000;
 
   private final Database database;
-  private final RepeatedFailure failure = new RepeatedFailure(EndedJobs.class, "remove ended jobs");
+  private final RepeatedFailure failure = new RepeatedFailure(EndedJobs.class, "delete finished jobs");
   private final Retention retention;
   private final Archive archive;
   private final Counter removed;
@@ -120,7 +120,7 @@ public final class EndedJobs implements AutoCloseable {
     } catch (IOException unwritable) {
       shelves.clear();
       turn.rest();
-      LOG.warn("could not write ended jobs to {}, so they stay: {}", retention.archive(), unwritable.getMessage());
+      LOG.warn("could not archive finished jobs to {}, so they are not deleted: {}", retention.archive(), unwritable.getMessage());
     }
   }
 

@@ -122,7 +122,7 @@ public final class OldRecords implements AutoCloseable {
       turn.release();
     } catch (ApiException | PersistenceException | IOException failed) {
       long minutes = turn.restAfterFailure().toMinutes();
-      LOG.warn("could not remove old attestations, leases, integrations or gates, trying again in {} min: {}", minutes, failed.getMessage());
+      LOG.warn("could not delete old attestations, leases, integrations or gates, trying again in {} min: {}", minutes, failed.getMessage());
     }
   }
 

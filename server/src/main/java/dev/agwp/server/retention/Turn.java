@@ -73,8 +73,8 @@ final class Turn {
     if (!mayRemove()) {
       failing = true;
       waitFor(HOUR_MS);
-      LOG.warn("this server removes nothing: it has no archive, and a server of its database has had one. Start it with --archive FOLDER, or with "
-          + "--no-archive if what is removed is to be gone for good");
+      LOG.warn("this server deletes nothing: it has no archive, but a server of this database has used one. Start it with --archive DIRECTORY, "
+          + "or with --no-archive to delete records permanently");
       return false;
     }
     // On SQLite it is a turn that a server had when it was killed.
@@ -132,7 +132,7 @@ final class Turn {
     try {
       giveBack();
     } catch (ApiException | PersistenceException databaseAway) {
-      LOG.debug("the turn ends by itself: {}", databaseAway.getMessage());
+      LOG.debug("could not release the retention lock, which will expire: {}", databaseAway.getMessage());
     }
   }
 

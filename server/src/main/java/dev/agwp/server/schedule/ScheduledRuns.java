@@ -146,7 +146,7 @@ public final class ScheduledRuns implements AutoCloseable {
     if (job.isEmpty()) {
       leaveOut(schedule.name());
       if (toldUnreadable.add(schedule.name())) {
-        LOG.warn("the job of schedule {} cannot be read, so it does not run; set its job anew, or remove it", schedule.name());
+        LOG.warn("the job of schedule {} cannot be read, so the schedule does not run; set its job again, or delete the schedule", schedule.name());
       }
     }
     return job;
@@ -157,7 +157,7 @@ public final class ScheduledRuns implements AutoCloseable {
     long at = schedule.nextAt();
     if (now - at > MISSED_AFTER_MS) {
       if (toldMissed.add(schedule.name())) {
-        LOG.warn("schedule {} missed its run of {} and any since; missed_runs is {}", schedule.name(), Instant.ofEpochMilli(at),
+        LOG.warn("schedule {} missed its run at {} and any later runs; missed_runs is {}", schedule.name(), Instant.ofEpochMilli(at),
             schedule.missedRuns());
       }
       switch (schedule.missedRuns()) {

@@ -165,7 +165,7 @@ final class Schedules {
     String text = text(job);
     if (ScheduleRow.read(text, EnqueueJobRequest.class).isEmpty()) {
       // As 10e2147483647, which is written with an exponent that is one greater.
-      throw new ApiException(INVALID_ARGUMENT, "job.payload holds a number with too many digits, or too great an exponent; send it as text")
+      throw new ApiException(INVALID_ARGUMENT, "job.payload contains a number with too many digits or too large an exponent; send it as a string")
           .at("job.payload");
     }
     return text;

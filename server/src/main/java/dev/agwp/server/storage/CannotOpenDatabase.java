@@ -11,7 +11,7 @@ public final class CannotOpenDatabase extends RuntimeException {
   }
 
   static CannotOpenDatabase onFullDisk(Path file, Throwable cause) {
-    return new CannotOpenDatabase("the disk of the database is full; free some megabytes on it and try again, but delete neither " + file
-        + " nor its -wal file", cause);
+    return new CannotOpenDatabase("the disk of the database is full; free a few megabytes and try again, but do not delete " + file
+        + " or its -wal file", cause);
   }
 }

@@ -184,10 +184,11 @@ public enum DatabaseKind {
   /** Why no connection could be made, with what to do where the driver does not say it. */
   static String whyNotOpened(SQLException cause) {
     if (cause.getCause() instanceof NativeLibraryNotFoundException) {
-      return "SQLite's library cannot be run from the temporary folder. Name one that may be written and is not noexec: -Dorg.sqlite.tmpdir=DIR";
+      return "SQLite's native library cannot be loaded from the temporary directory. Specify a writable directory that is not mounted noexec: "
+          + "-Dorg.sqlite.tmpdir=DIR";
     }
     if (cause.getCause() instanceof UnknownHostException unknown) {
-      return "no host is known by the name " + unknown.getMessage();
+      return "unknown host " + unknown.getMessage();
     }
     // The driver reports only that it could not instantiate the socket factory.
     if (cause.getCause() instanceof InvocationTargetException ofFactory && ofFactory.getCause() instanceof SQLException reason) {

@@ -57,9 +57,9 @@ public final class Migrations {
       }
       migrate(DatabaseKind.SQLITE, pool, null);
     } catch (NoSuchFileException another) {
-      throw new CannotOpenDatabase("SQLite has opened another file than " + file + ": take the parameters off the URL", another);
+      throw new CannotOpenDatabase("SQLite opened a file other than " + file + ": remove the parameters from the URL", another);
     } catch (IOException unwritable) {
-      throw new CannotOpenDatabase("the folder of the database must be writable: " + lockFile + " cannot be written", unwritable);
+      throw new CannotOpenDatabase("the directory of the database must be writable: " + lockFile + " cannot be written", unwritable);
     }
   }
 
@@ -91,15 +91,17 @@ public final class Migrations {
 
   private static String why(FlywayException failed) {
     if (failed.getErrorCode() == CoreErrorCode.NON_EMPTY_SCHEMA_WITHOUT_SCHEMA_HISTORY_TABLE) {
-      return "it holds tables of another program. Name an empty database, or on PostgreSQL create a schema and add &currentSchema=NAME to the URL";
+      return "it contains tables of another application. Specify an empty database, or on PostgreSQL create a schema and add "
+          + "&currentSchema=NAME to the URL";
     }
     SQLException cause = DatabaseKind.sqlCause(failed);
     return switch (DatabaseKind.state(cause)) {
       // lock_not_available and deadlock_detected.
-      case "55P03", "40P01" -> "another transaction was in the way, as a backup or a prompt in pg_stat_activity. Nothing is lost: start again";
+      case "55P03", "40P01" -> "another transaction blocked the migration, such as a backup or an interactive session (see pg_stat_activity). "
+          + "No data was lost: start again";
       // insufficient_privilege.
       case "42501" -> cause.getMessage().lines().findFirst().orElse("")
-          + ". Run agwp-server token list, which migrates, as a role that owns the schema and its tables, and grant this role the new ones";
+          + ". To migrate, run agwp-server token list as a role that owns the schema and its tables, then grant this role access to the new tables";
       default -> failed.getMessage();
     };
   }

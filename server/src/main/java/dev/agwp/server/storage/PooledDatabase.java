@@ -198,7 +198,8 @@ abstract sealed class PooledDatabase implements Database permits PostgresqlDatab
     }
     if (kind.isUnavailable(cause)) {
       warnUnavailable(cause);
-      if (DatabaseKind.isReadOnly(cause) && readOnly.log("the database is read-only: connecting anew, in case that has ended or it has moved")) {
+      if (DatabaseKind.isReadOnly(cause) && readOnly.log("the database is read-only: reconnecting, "
+          + "in case it is writable again or has failed over")) {
         writePool.getHikariPoolMXBean().softEvictConnections();
         poolGeneration.incrementAndGet();
       }
@@ -212,7 +213,7 @@ abstract sealed class PooledDatabase implements Database permits PostgresqlDatab
   }
 
   void warnOfNoConnection(Throwable cause) {
-    noConnection.log("no new connection to the database: {}", cause.getMessage());
+    noConnection.log("could not open a database connection: {}", cause.getMessage());
   }
 
   @Override

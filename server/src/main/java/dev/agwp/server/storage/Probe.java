@@ -50,28 +50,28 @@ public final class Probe implements AutoCloseable {
     try {
       return answer.get(leftMs, TimeUnit.MILLISECONDS);
     } catch (TimeoutException late) {
-      return "the database does not answer";
+      return "the database does not respond";
     } catch (ExecutionException | InterruptedException failed) {
-      return "the database could not be asked";
+      return "the database could not be checked";
     }
   }
 
   private String ask() {
     try {
       session.run(question);
-      return database.isWriterStuck() ? "a write to the database does not end" : null;
+      return database.isWriterStuck() ? "a write to the database is stuck" : null;
     } catch (SQLException notConnected) {
       database.warnOfNoConnection(notConnected);
       if (DatabaseKind.hasNoConnectionLeft(notConnected)) {
         return unlessConnected("the database has no connection left for this server");
       }
-      return DatabaseKind.refusesLogin(notConnected) ? unlessConnected("the database refuses the login of this server")
+      return DatabaseKind.refusesLogin(notConnected) ? unlessConnected("the database rejects the login of this server")
           : "the database cannot be reached";
     } catch (ApiException replaced) {
       return replaced.getMessage();
     } catch (PersistenceException failed) {
       boolean unavailable = database.kind().isUnavailable(DatabaseKind.sqlCause(failed));
-      return unavailable ? "the database does not answer" : "the database does not have what this server needs";
+      return unavailable ? "the database does not respond" : "the database lacks tables or privileges that this server needs";
     }
   }
 

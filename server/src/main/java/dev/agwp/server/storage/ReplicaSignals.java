@@ -112,7 +112,7 @@ public final class ReplicaSignals implements AutoCloseable {
         }
       } catch (SQLException | PersistenceException lost) {
         if (running()) {
-          LOG.atLevel(wasListening ? Level.WARN : Level.DEBUG).log("lost the replica signals, connecting again: {}", lost.getMessage());
+          LOG.atLevel(wasListening ? Level.WARN : Level.DEBUG).log("lost the connection for replica signals, reconnecting: {}", lost.getMessage());
           wasListening = false;
           pause();
         }
@@ -198,7 +198,7 @@ public final class ReplicaSignals implements AutoCloseable {
         listening.abort(Runnable::run);
       }
     } catch (SQLException gone) {
-      LOG.debug("the connection that listens had ended already: {}", gone.getMessage());
+      LOG.debug("the listening connection was already closed: {}", gone.getMessage());
     }
   }
 }

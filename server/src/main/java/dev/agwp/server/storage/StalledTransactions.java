@@ -37,15 +37,16 @@ public final class StalledTransactions {
     try {
       for (ReplicaMapper.Stalled stalled : database.read(tx -> tx.mapper(ReplicaMapper.class).endStalled())) {
         if (stalled.ended()) {
-          LOG.warn("ended a transaction of the server or command at {}, which stood still for {} s: is it frozen, or cut off?",
+          LOG.warn("terminated a transaction of the server or command at {}, which was stalled for {} s: "
+              + "check whether that process is frozen or disconnected",
               stalled.client(), stalled.seconds());
         }
       }
       if (looks++ % CHECK_SIGHT_EVERY == 0 && !database.read(tx -> tx.mapper(ReplicaMapper.class).seesAll())) {
-        warn("this one cannot see what all of them do");
+        warn("this server cannot see the activity of all other servers");
       }
     } catch (ApiException away) {
-      LOG.debug("could not look for stalled transactions: {}", away.getMessage());
+      LOG.debug("could not check for stalled transactions: {}", away.getMessage());
     } catch (PersistenceException refused) {
       warn((refused.getCause() == null ? refused : refused.getCause()).getMessage());
     }
@@ -53,7 +54,8 @@ public final class StalledTransactions {
 
   private void warn(String why) {
     if (!warned) {
-      LOG.warn("a server that freezes may keep its locks: {}. Let all log in as one role and keep it, with track_activities on", why);
+      LOG.warn("a frozen server may keep its locks: {}. Have all servers log in as the same role, without switching roles, "
+          + "and turn track_activities on", why);
     }
     warned = true;
   }

@@ -112,7 +112,7 @@ public final class LogBuffer extends OutputStream {
     long untold = dropped() - droppedAndTold;
     if (untold > 0) {
       droppedAndTold += untold;
-      LOG.warn("{} lines of this log were dropped, since standard error did not take them", untold);
+      LOG.warn("{} log lines were dropped because standard error was blocked", untold);
     }
   }
 }

@@ -92,7 +92,8 @@ final class OtlpExport {
       String name = areHeaders(given, own) && given.getMap(own).isEmpty() ? "otel.exporter.otlp.headers" : own;
       String exporter = "otel." + signal + ".exporter";
       if (!"none".equals(given.getString(exporter)) && !areHeaders(given, name)) {
-        LOG.error("no {} are sent: {} must be name=value,name=value, URL-encoded and without a line break, and name no header of HTTP's own, as Host",
+        LOG.error("no {} are sent: {} must be name=value,name=value, URL-encoded, without line breaks, and without headers reserved by HTTP, "
+            + "such as Host",
             signal, name.toUpperCase(Locale.ROOT).replace('.', '_'));
         off.put(exporter, "none");
       }
@@ -107,7 +108,8 @@ final class OtlpExport {
       String address = given.getString("otel.exporter.otlp." + signal + ".endpoint");
       String exporter = "otel." + signal + ".exporter";
       if (address != null && !"none".equals(given.getString(exporter)) && !isAddress(address)) {
-        LOG.error("no {} are sent: OTEL_EXPORTER_OTLP_{}_ENDPOINT must be as http://collector:4318/v1/{}, without a _ in its host", signal,
+        LOG.error("no {} are sent: OTEL_EXPORTER_OTLP_{}_ENDPOINT must be a URL such as http://collector:4318/v1/{}, "
+            + "without an underscore in the host name", signal,
             signal.toUpperCase(Locale.ROOT), signal);
         off.put(exporter, "none");
       }
@@ -149,7 +151,7 @@ final class OtlpExport {
     boolean isDone = CompletableFuture.supplyAsync(() -> sdk.shutdown().join(STOP_SECONDS_MAX, TimeUnit.SECONDS).isDone())
         .completeOnTimeout(false, STOP_SECONDS_MAX, TimeUnit.SECONDS).join();
     if (!isDone) {
-      LOG.warn("the collector has not taken the last spans and metrics within {} s, so they are lost", STOP_SECONDS_MAX);
+      LOG.warn("the collector did not accept the last spans and metrics within {} s, so they are lost", STOP_SECONDS_MAX);
     }
   }
 }

@@ -193,7 +193,7 @@ public final class Waiters<W extends Waiter<?>> {
     try {
       ended.get(STOP_WITHIN_MS, TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException stuck) {
-      LOG.warn("{} waiting calls are not answered yet: {}", waiting(), stuck.toString());
+      LOG.warn("{} waiting calls have not received a response yet: {}", waiting(), stuck.toString());
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -40,7 +40,7 @@ public final class Deliveries implements AutoCloseable {
   private static final int WAIT_SECONDS_MAX = 3_600;
 
   private final Database database;
-  private final RepeatedFailure failure = new RepeatedFailure(Deliveries.class, "go on with webhooks");
+  private final RepeatedFailure failure = new RepeatedFailure(Deliveries.class, "deliver webhook events");
   private final Duration turnLength;
   private final Sender sender;
   private final Counter delivered;
@@ -147,7 +147,7 @@ public final class Deliveries implements AutoCloseable {
   /** False when the turn is lost, or the webhook was changed meanwhile. */
   private boolean endsWith(Failure failure, WebhookRow webhook) {
     failed.increment();
-    LOG.info("webhook {}: {}{}", webhook.name(), failure.why(), failure.gone() ? ", which pauses it" : "");
+    LOG.info("webhook {}: {}{}", webhook.name(), failure.why(), failure.gone() ? "; the webhook is now paused" : "");
     return database.inTransaction(tx -> WebhookMapper.of(tx).fail(webhook, failure.why(), failure.gone(), failure.waitMs())) == 1;
   }
 
@@ -217,7 +217,7 @@ public final class Deliveries implements AutoCloseable {
     try {
       Sender.Answer answer = sender.send(webhook, event, nowMs);
       if (Response.Status.Family.familyOf(answer.status()) != Response.Status.Family.SUCCESSFUL) {
-        return new Failure("event " + event.getSeq() + " was answered with " + answer.status(), answer.status() == GONE,
+        return new Failure("event " + event.getSeq() + " failed with HTTP status " + answer.status(), answer.status() == GONE,
             (int) Math.min(answer.retryAfterSeconds(), WAIT_SECONDS_MAX) * 1000);
       }
       delivered.increment();

@@ -25,7 +25,7 @@ final class Signatures {
   static byte[] key(String secret) {
     Matcher base64 = SECRET.matcher(secret);
     if (!base64.matches()) {
-      throw new ApiException(INVALID_ARGUMENT, "secret must be whsec_ and 24 to 64 random bytes in base64: whsec_$(openssl rand -base64 32)")
+      throw new ApiException(INVALID_ARGUMENT, "secret must be whsec_ followed by 24 to 64 random bytes in base64: whsec_$(openssl rand -base64 32)")
           .at("secret");
     }
     return Base64.getDecoder().decode(base64.group(1));

@@ -50,11 +50,11 @@ public final class CheckpointKey {
       PrivateKey key = KeyFactory.getInstance(ALGORITHM).generatePrivate(new PKCS8EncodedKeySpec(der(pem, "PRIVATE")));
       CheckpointKey both = new CheckpointKey(key, publicOf((EdECPrivateKey) key));
       if (!both.hasSigned(both.sign(Checkpoint.of("probe", 0, Chain.empty())))) {
-        throw new IllegalStateException("this Java does not give the public half of an Ed25519 key");
+        throw new IllegalStateException("this Java runtime cannot derive an Ed25519 public key");
       }
       return both;
     } catch (GeneralSecurityException noKey) {
-      throw new IllegalArgumentException("it is no private Ed25519 key; make one with: openssl genpkey -algorithm ed25519", noKey);
+      throw new IllegalArgumentException("it is not an Ed25519 private key; create one with: openssl genpkey -algorithm ed25519", noKey);
     }
   }
 
@@ -68,14 +68,14 @@ public final class CheckpointKey {
     try {
       return new CheckpointKey(null, KeyFactory.getInstance(ALGORITHM).generatePublic(new X509EncodedKeySpec(der(pem, "PUBLIC"))));
     } catch (GeneralSecurityException noKey) {
-      throw new IllegalArgumentException("it is no public Ed25519 key; get it from the private one with: openssl pkey -pubout", noKey);
+      throw new IllegalArgumentException("it is not an Ed25519 public key; derive one from the private key with: openssl pkey -pubout", noKey);
     }
   }
 
   private static byte[] der(String pem, String half) {
     Matcher block = PEM.matcher(pem);
     if (!block.matches() || !block.group(1).equals(half)) {
-      throw new IllegalArgumentException("it is no PEM file with one " + half + " KEY");
+      throw new IllegalArgumentException("it is not a PEM file with exactly one " + half + " KEY");
     }
     return Base64.getMimeDecoder().decode(block.group(2));
   }

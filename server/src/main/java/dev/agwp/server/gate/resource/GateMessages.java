@@ -27,7 +27,7 @@ final class GateMessages {
 
   /** {@code missingChecks} is the number of checks that the evaluation lacks. Any of them may have failed. */
   static Gate gate(GateRow row, GateEvaluation evaluation, int missingChecks) {
-    Optional<String> error = missingChecks == 0 ? Optional.empty() : Optional.of("Deleted or not enqueued: " + missingChecks + " of its checks.");
+    Optional<String> error = missingChecks == 0 ? Optional.empty() : Optional.of("Checks that were deleted or not enqueued: " + missingChecks + ".");
     Decision decision = missingChecks > 0 && evaluation.decision() == Decision.PASSED ? Decision.UNDECIDED : evaluation.decision();
     long updatedAt = evaluation.checks().stream().filter(CheckState::hasJob)
         .mapToLong(check -> Instant.parse(check.job().path("updated_at").asText()).toEpochMilli()).reduce(row.updatedAt(), Math::max);

@@ -45,8 +45,8 @@ public final class AllowedOrigins {
   private static String asBrowsersSendIt(String given) {
     Matcher origin = ORIGIN.matcher(given.strip().toLowerCase(Locale.ROOT));
     if (!origin.matches() || origin.group(1) != null && Integer.parseInt(origin.group(1)) > PORT_MAX) {
-      throw new IllegalArgumentException("must name origins, such as https://app.example or http://localhost:5173, each by itself: without *, "
-          + "a path or a slash at the end; got '" + given + "'");
+      throw new IllegalArgumentException("must list individual origins, such as https://app.example or http://localhost:5173, without *, "
+          + "a path or a trailing slash; got '" + given + "'");
     }
     return origin.group().replaceFirst(origin.group().startsWith("https:") ? ":443$" : ":80$", "");
   }

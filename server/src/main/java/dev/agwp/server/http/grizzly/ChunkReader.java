@@ -129,7 +129,7 @@ final class ChunkReader {
 
   private static void expect(boolean holds) {
     if (!holds) {
-      throw new HttpBrokenContentException("not as RFC 9112 has chunks");
+      throw new HttpBrokenContentException("the chunked encoding violates RFC 9112");
     }
   }
 }

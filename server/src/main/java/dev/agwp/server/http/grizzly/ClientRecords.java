@@ -117,7 +117,7 @@ final class ClientRecords {
   private void take(Buffer record, Opener opener, Buffer data) throws IOException {
     // In TLS 1.3 a client that has said its last may still read. Grizzly would keep all that it sends after that.
     if (is(SSLEngine::isInboundDone)) {
-      throw new SSLException("a record has come after the last");
+      throw new SSLException("a record arrived after the final record");
     }
     int size = record.remaining();
     boolean ofHandshake = !established;
@@ -139,7 +139,7 @@ final class ClientRecords {
       return opener.open(record);
     } catch (ClassCastException ofOtherSide) {
       // Java 17 at a HelloRequest, which only servers send. Grizzly would log a stack trace for each.
-      throw new SSLException("a message is none of a client", ofOtherSide);
+      throw new SSLException("received a message that only a server may send", ofOtherSide);
     }
   }
 

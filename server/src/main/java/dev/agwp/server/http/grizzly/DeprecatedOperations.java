@@ -68,7 +68,7 @@ final class DeprecatedOperations {
     try {
       return LocalDate.parse(operation.node().path(key).asText()).atStartOfDay(ZoneOffset.UTC).toInstant();
     } catch (DateTimeException malformed) {
-      throw new IllegalStateException(operation.id() + " is deprecated, and its " + key + " is no date", malformed);
+      throw new IllegalStateException(operation.id() + " is deprecated, but its " + key + " is not a date", malformed);
     }
   }
 

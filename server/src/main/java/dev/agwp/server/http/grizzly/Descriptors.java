@@ -60,7 +60,8 @@ public final class Descriptors {
     if (byCallers < OF_CALLERS) {
       return false;
     }
-    USED_UP.log("connections have {} of {} file descriptors, so new ones may wait, of holders too: raise the hard limit (ulimit -n, LimitNOFILE)",
+    USED_UP.log("connections use {} of {} file descriptors, so new connections may wait, even those of lease holders: "
+        + "raise the hard limit (ulimit -n, LimitNOFILE)",
         byCallers, MAX);
     if (!keepsBack) {
       // Grizzly tries an accept that has failed again without a pause.

@@ -152,7 +152,8 @@ final class FrontHandler extends HttpHandler {
     return (refusal, at) -> {
       headers.put(Header.RetryAfter.toString(), String.valueOf(refusal.retryAfterSeconds()));
       client.answerInstead(number, RawRefusal.of(refusal, problems, headers, headersOnly));
-      LOG.atWarn().addKeyValue("request_id", headers.get(RequestId.HEADER)).log("a call is past its time and cannot be ended; it is at {}", at);
+      LOG.atWarn().addKeyValue("request_id",
+          headers.get(RequestId.HEADER)).log("a call has exceeded its deadline and cannot be interrupted; it is at {}", at);
     };
   }
 
@@ -202,7 +203,7 @@ final class FrontHandler extends HttpHandler {
     String uri = request.getRequest().getRequestURIRef().getOriginalRequestURIBC().toString();
     String query = request.getQueryString();
     if (!isSane(uri) || query != null && !isSane(query)) {
-      return new ApiException(INVALID_ARGUMENT, "the path or query holds a character or percent-escape that RFC 3986 forbids");
+      return new ApiException(INVALID_ARGUMENT, "the path or query contains a character or percent-escape that RFC 3986 forbids");
     }
     ApiException ofOrigin = origins.refusal(request);
     if (ofOrigin != null) {

@@ -112,7 +112,8 @@ public final class HttpListener {
       started.endThreads();
       // Grizzly names the address; what is wrong with it stands in the cause.
       Throwable why = cannotBind.getCause() == null ? cannotBind : cannotBind.getCause();
-      String said = why instanceof UnsupportedAddressTypeException ? "Java has no IPv6 here; give --host an address of IPv4" : why.getMessage();
+      String said = why instanceof UnsupportedAddressTypeException ? "IPv6 is not available to Java on this host; set --host to an IPv4 address"
+          : why.getMessage();
       throw new IOException("cannot listen on " + host + ":" + port + ": " + said, cannotBind);
     }
     return started;
@@ -133,7 +134,7 @@ public final class HttpListener {
       tried.setReuseAddress(true);
       tried.bind(new InetSocketAddress(listener.getHost(), port));
     } catch (IOException cannotBind) {
-      throw new IOException(cannot + ": " + cannotBind.getMessage() + "; is that port taken?", cannotBind);
+      throw new IOException(cannot + ": " + cannotBind.getMessage() + "; is that port in use?", cannotBind);
     }
     NetworkListener probes = listener(Admission.HEALTH_TRANSPORT, listener.getHost(), port, 1, front, OF_PROBES);
     probes.getTransport().setName(Admission.HEALTH_TRANSPORT);
@@ -144,7 +145,7 @@ public final class HttpListener {
     probes.registerAddOn((each, filters) -> guard(filters, each, ofProbes, OF_PROBES, problems));
     server.addListener(probes);
     if (!probes.isStarted()) {
-      throw new IOException(cannot + "; is that port taken?");
+      throw new IOException(cannot + "; is that port in use?");
     }
     return probes.getPort();
   }
@@ -157,7 +158,7 @@ public final class HttpListener {
     listener
         .registerAddOn((each, filters) -> filters.set(filters.indexOfType(SSLBaseFilter.class), new Handshakes(engines, limits, memory, waiting)));
     tls.measure(metrics);
-    Gauge.builder("agwp.tls.handshakes.waiting", waiting::count).description("Clients that wait for their handshake to begin").register(metrics);
+    Gauge.builder("agwp.tls.handshakes.waiting", waiting::count).description("Clients waiting for their TLS handshake to start").register(metrics);
   }
 
   /** Puts our own filters where the bytes of clients come in. */

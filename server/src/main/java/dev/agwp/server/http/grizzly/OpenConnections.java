@@ -56,7 +56,7 @@ final class OpenConnections extends BaseFilter implements AutoCloseable {
     this.places = limits.connectionsMax() + (int) Math.max(1, Math.min(Limits.SPARE_CONNECTIONS, spareDescriptors));
     this.problems = problems;
     this.metrics = metrics;
-    Gauge.builder("agwp.connections.open", open, Set::size).description("Connections of clients").register(metrics);
+    Gauge.builder("agwp.connections.open", open, Set::size).description("Open client connections").register(metrics);
     long everyMs = Math.max(1, Math.min(LOOKS_AFTER_MS_MAX, limits.shortest().toMillis() / 4));
     Background.every(everyMs, clock, this::endTheLate);
   }
@@ -188,7 +188,7 @@ final class OpenConnections extends BaseFilter implements AutoCloseable {
 
   private void count(String why) {
     Counter.builder("agwp.connections.ended")
-        .description("Connections that the server ended because of their client")
+        .description("Connections that the server closed because of the client's behavior")
         .tag("why", why)
         .register(metrics)
         .increment();

@@ -47,7 +47,7 @@ final class RequestHead {
         return faulty("its first line and headers must end with CRLF and contain no other CR or LF");
       }
       if (isControl(b) && b != '\r' && b != '\n') {
-        return faulty("its first line and headers must hold no control characters");
+        return faulty("its first line and headers must not contain control characters");
       }
       if (b == '\n') {
         String line = text(bytes, from + lineStart, from + looked - 1);
@@ -143,13 +143,13 @@ final class RequestHead {
       case "host" -> {
         hosts++;
         if (!isAsciiWithout(NO_HOST_MARKS, value)) {
-          return "Host must be the name or address of a host, and may have a port";
+          return "Host must be a host name or address, with an optional port";
         }
       }
       case "content-length" -> {
         lengths++;
         if (value.isEmpty() || !LENGTH.matcher(value).matches()) {
-          return "Content-Length must be a whole number";
+          return "Content-Length must be an integer";
         }
       }
       case "transfer-encoding" -> {

@@ -199,7 +199,7 @@ public final class FieldRules {
       return "must be one of " + words(schema.get("enum"));
     }
     return switch (schema.path("type").asText()) {
-      case "integer" -> "must be a whole number" + (schema.has("minimum")
+      case "integer" -> "must be an integer" + (schema.has("minimum")
           ? ", " + schema.path("minimum").asText() + ".." + schema.path("maximum").asText() : "");
       case "boolean" -> "must be true or false";
       case "array" -> "must be a list of " + schema.path("minItems").asText() + ".." + schema.path("maxItems").asText()
@@ -222,11 +222,11 @@ public final class FieldRules {
             + schema.path("maxLength").asText() + " characters";
     if (schema.path("pattern").asText().startsWith(LABEL_PATTERN)) {
       boolean oneLabel = schema.path("pattern").asText().equals(LABEL_PATTERN + "$");
-      return "must be text" + length + (oneLabel ? " without commas," : " with up to 16 comma-separated labels and without")
+      return "must be a string" + length + (oneLabel ? " without commas," : " with up to 16 comma-separated labels and without")
           + " double quotes, backslashes or control characters";
     }
     String pattern = schema.has("pattern") ? " matching " + schema.path("pattern").asText() : "";
-    return "must be text" + length + pattern;
+    return "must be a string" + length + pattern;
   }
 
   private static String words(JsonNode values) {

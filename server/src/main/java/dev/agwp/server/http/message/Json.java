@@ -68,7 +68,7 @@ public final class Json {
       }
       T message = MAPPER.readValue(parser, type);
       if (parser.nextToken() != null) {
-        throw new ApiException(INVALID_ARGUMENT, NOT_ONE_OBJECT + "something follows it");
+        throw new ApiException(INVALID_ARGUMENT, NOT_ONE_OBJECT + "unexpected content follows the object");
       }
       return message;
     } catch (JsonMappingException within) {

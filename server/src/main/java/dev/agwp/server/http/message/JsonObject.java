@@ -140,7 +140,7 @@ public final class JsonObject extends AbstractMap<String, Object> implements Jso
       try {
         return from.getDecimalValue();
       } catch (NumberFormatException tooGreat) {
-        throw FieldRules.refusal(CheckedParser.path(from.getParsingContext()), "has an exponent that is out of range; send it as text");
+        throw FieldRules.refusal(CheckedParser.path(from.getParsingContext()), "has an exponent that is out of range; send it as a string");
       }
     }
   }

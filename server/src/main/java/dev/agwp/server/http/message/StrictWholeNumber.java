@@ -62,6 +62,6 @@ final class StrictWholeNumber extends StdScalarDeserializer<Number> {
   }
 
   private IOException refused(DeserializationContext context, Object value) {
-    return context.weirdStringException(String.valueOf(value), _valueClass, "not a whole number in range");
+    return context.weirdStringException(String.valueOf(value), _valueClass, "not an integer in range");
   }
 }

@@ -45,7 +45,7 @@ public final class JobChanges implements AutoCloseable {
   private static final long PASSED_OVER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final Database database;
-  private final RepeatedFailure failure = new RepeatedFailure(JobChanges.class, "change many jobs");
+  private final RepeatedFailure failure = new RepeatedFailure(JobChanges.class, "run bulk operations");
   private final JobWrites writes;
   private final RepeatedWork repeated = new RepeatedWork("agwp-job-changes", LOOK_EVERY_MS, this::run);
   /** Null for all changes. */

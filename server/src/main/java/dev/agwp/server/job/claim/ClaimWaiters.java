@@ -189,7 +189,7 @@ public final class ClaimWaiters implements AutoCloseable {
         lookForRepeats();
       }
     } catch (ApiException | PersistenceException databaseFailed) {
-      LOG.debug("could not look for claimable jobs, trying again: {}", databaseFailed.getMessage());
+      LOG.debug("could not poll for claimable jobs, trying again: {}", databaseFailed.getMessage());
     }
   }
 

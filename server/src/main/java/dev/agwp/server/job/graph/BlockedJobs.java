@@ -21,7 +21,7 @@ public final class BlockedJobs implements AutoCloseable {
   private static final int SETTLED_MAX = 100;
 
   private final Database database;
-  private final RepeatedFailure failure = new RepeatedFailure(BlockedJobs.class, "look at jobs that wait for others");
+  private final RepeatedFailure failure = new RepeatedFailure(BlockedJobs.class, "check blocked jobs");
   private final JobWrites writes;
   private final RepeatedWork repeated = new RepeatedWork("agwp-blocked-jobs", LOOK_EVERY_MS, last -> settleAll());
 
@@ -58,7 +58,7 @@ public final class BlockedJobs implements AutoCloseable {
     Map<String, DependencyMapper.Ended> firstFailures = new LinkedHashMap<>();
     ended.stream().filter(each -> !each.endedAs().equals("passed")).forEach(each -> firstFailures.putIfAbsent(each.jobId(), each));
     writes.changed(tx, firstFailures.values().stream()
-        .map(each -> dependencies.cancel(each.jobId(), "It comes after job " + each.afterId() + ", which ended as " + each.endedAs() + "."))
+        .map(each -> dependencies.cancel(each.jobId(), "This job depends on job " + each.afterId() + ", which finished as " + each.endedAs() + "."))
         .filter(Objects::nonNull).map(JobEvents::dependencyFailed).toList());
     writes.mayBeClaimable(tx,
         ended.stream().map(DependencyMapper.Ended::jobId).distinct().map(dependencies::unblock).filter(Objects::nonNull).toList());

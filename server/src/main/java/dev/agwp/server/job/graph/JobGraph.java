@@ -73,7 +73,7 @@ public final class JobGraph {
     }
     if (!path.add(place)) {
       String cycle = path.stream().dropWhile(each -> each != place).map(each -> label(each) + " after ").collect(Collectors.joining());
-      throw refusal(place, "after", "must not make a cycle, got " + cycle + label(place));
+      throw refusal(place, "after", "must not form a cycle, got " + cycle + label(place));
     }
     if (previousInSequence.get(place) != null) {
       putInOrder(previousInSequence.get(place), path);

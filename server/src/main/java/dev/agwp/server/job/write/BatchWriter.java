@@ -72,7 +72,7 @@ public final class BatchWriter {
     this.claimer = claimer;
     this.dueJobs = dueJobs;
     Gauge.builder("agwp.calls.waiting", () -> first.calls.waiting() + second.calls.waiting())
-        .description("Calls that wait to be written")
+        .description("Calls waiting to be written")
         .register(metrics);
     Gauge.builder("agwp.calls.in.work", () -> first.calls.inWork() + second.calls.inWork())
         .description("Calls that are being written")
@@ -126,7 +126,7 @@ public final class BatchWriter {
       // A failed write was rolled back, and one call may have caused it. A failure to connect or commit applies to every call.
       return Collections.nCopies(calls.size(), writing.get() ? RETRY_ALONE : new Rejected(unavailable));
     } catch (PersistenceException | UniqueViolation failed) {
-      LOG.debug("{} calls are applied alone: {}", calls.size(), failed.getMessage());
+      LOG.debug("applying {} calls individually: {}", calls.size(), failed.getMessage());
       return Collections.nCopies(calls.size(), RETRY_ALONE);
     }
     batchSize.record(calls.size());

@@ -34,7 +34,7 @@ public final class Bookmarks implements AutoCloseable {
   private static final int FORGOTTEN_MAX = 20_000;
 
   private final Database database;
-  private final RepeatedFailure failure = new RepeatedFailure(Bookmarks.class, "look where claims may begin");
+  private final RepeatedFailure failure = new RepeatedFailure(Bookmarks.class, "update the starting points of claims");
   /** By queue, the highest first. No statement tells of which priorities the rows are that it cannot see: these are those that were claimed here. */
   private final Cache<String, Set<Integer>> priorities = Caffeine.newBuilder().maximumSize(QUEUES_MAX).expireAfterAccess(QUEUE_KEPT_FOR).build();
   private final RepeatedWork repeated = new RepeatedWork("agwp-bookmarks", EVERY_MS, this::lookUnless);

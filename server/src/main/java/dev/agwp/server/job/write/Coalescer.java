@@ -107,7 +107,7 @@ final class Coalescer<C, A> {
           return turn;
         }
       } catch (InterruptedException interrupted) {
-        LOG.debug("interrupted by its deadline, or by a server that stops and answers what is under way");
+        LOG.debug("interrupted by the deadline, or by a graceful shutdown");
       } catch (ExecutionException impossible) {
         throw new IllegalStateException(impossible);
       }

@@ -26,7 +26,7 @@ public final class DueJobs implements AutoCloseable {
   private static final long STOP_WITHIN_MS = 10_000;
 
   private final Database database;
-  private final RepeatedFailure failure = new RepeatedFailure(DueJobs.class, "look for due jobs");
+  private final RepeatedFailure failure = new RepeatedFailure(DueJobs.class, "poll for due jobs");
   private final JobWrites writes;
   private final QueueSignals signals;
   private final Counter expiredLeases;

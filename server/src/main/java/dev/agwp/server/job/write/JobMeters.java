@@ -73,12 +73,12 @@ public final class JobMeters {
 
   private OfQueue register(String queue) {
     return new OfQueue(
-        timer("agwp.job.waited", "From when a job could be claimed until it was", queue),
-        timer("agwp.job.held", "From the claim of a job to its completion", queue),
-        timer("agwp.lease.left", "What was left of the lease of a claim as a heartbeat renewed it", queue),
+        timer("agwp.job.waited", "Time from when a job became claimable until it was claimed", queue),
+        timer("agwp.job.held", "Time from the claim of a job to its completion", queue),
+        timer("agwp.lease.left", "Time left on the lease of a claim when a heartbeat renewed it", queue),
         outcomes(queue, "passed"),
         outcomes(queue, "failed"),
-        Counter.builder("agwp.jobs.died").description("Jobs that ended dead on this server").tag("queue", queue).register(metrics));
+        Counter.builder("agwp.jobs.died").description("Jobs that became dead on this server").tag("queue", queue).register(metrics));
   }
 
   private Counter outcomes(String queue, String outcome) {

@@ -17,7 +17,7 @@ public interface CommitMapper {
 
     /** For callers and operators. */
     public String fault() {
-      return "the database cannot commit, since " + words + " does not answer";
+      return "the database cannot commit, because " + words + " does not respond";
     }
   }
 

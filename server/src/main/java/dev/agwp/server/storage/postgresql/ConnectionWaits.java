@@ -26,7 +26,7 @@ public final class ConnectionWaits {
     // Read before the clock: who is given a connection in between sets it to a later now, which would look like a time to come.
     long awayUntil = awayUntilNanos;
     if (mayBeAway && System.nanoTime() - awayUntil < 0 && pool.getHikariPoolMXBean().getIdleConnections() == 0) {
-      throw new SQLTransientConnectionException("no connection is free, and none was for a while");
+      throw new SQLTransientConnectionException("no connection is free, and none has been free recently");
     }
     try {
       // An interrupt alone would not keep the pool from trying one dead connection after the other.

@@ -47,7 +47,7 @@ public final class HangingCommits {
     Hang hang = known.untimed() == null ? new Hang(known.nanos(), commits.get().untimed()) : known;
     last.compareAndSet(known, hang);
     commits.get().awaited(Duration.ofNanos(System.nanoTime() - hang.nanos()).toMillis(), hang.untimed()).ifPresent(awaited -> {
-      warning.log("{}: calls that write are refused. See \"Hanging commits\" in troubleshooting.md", awaited.fault());
+      warning.log("{}: write calls are rejected. See \"Hanging commits\" in troubleshooting.md", awaited.fault());
       throw new ApiException(UNAVAILABLE, awaited.fault() + "; try again");
     });
     last.compareAndSet(hang, null);

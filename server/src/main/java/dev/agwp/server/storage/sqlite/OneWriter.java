@@ -24,7 +24,7 @@ public final class OneWriter {
   /** @throws PersistenceException as from a pool without a free connection, when those before have not ended in time */
   public <T> T afterOthers(Deadline deadline, Supplier<T> work) {
     if (!getsTurn(deadline)) {
-      throw new PersistenceException(new SQLTransientConnectionException("the writes that came before have not ended in time"));
+      throw new PersistenceException(new SQLTransientConnectionException("earlier writes did not finish in time"));
     }
     try {
       return work.get();

@@ -28,9 +28,9 @@ public final class OpenFile {
   public void check() {
     Object now = opened == null || opened == NONE ? null : key();
     if (now != null && !now.equals(opened)) {
-      warning.log("{} was deleted or replaced, so all calls are refused. Put it back, or stop this server and follow backup-and-restore.md: "
+      warning.log("{} was deleted or replaced, so all calls are rejected. Put it back, or stop this server and follow backup-and-restore.md: "
           + "its -wal file would damage another database", path);
-      throw new ApiException(UNAVAILABLE, "the file of the database was deleted or replaced");
+      throw new ApiException(UNAVAILABLE, "the database file was deleted or replaced");
     }
   }
 

@@ -51,7 +51,8 @@
            error_reason = case when <include refid="spent"/> then 'lease_expired'
                                when <include refid="ends"/> then 'no_claims_left' else error_reason end,
            error_message = case when <include refid="spent"/> then 'The lease of the last allowed attempt ran out.'
-                                when <include refid="ends"/> then 'It was given the last number that a claim can have.' else error_message end,
+                                when <include refid="ends"/> then 'The job has reached the maximum fencing token and cannot be claimed again.'
+                                else error_message end,
            error_at = case when <include refid="ends"/> then now_ms else error_at end,
            updated_at = case when <include refid="ends"/> then now_ms else updated_at end
       from due
@@ -70,7 +71,7 @@
            claimed_by = null,
            lease_expires_at = null,
            error_reason = 'lease_expired',
-           error_message = 'The lease ran out.',
+           error_message = 'The lease expired.',
            error_at = lease_expires_at,
            updated_at = <include refid="dialect.now_ms"/>
      where job_id <include refid="dialect.is_among_names"/>
