@@ -41,7 +41,7 @@ survivors:
     - line: '!passed.contains(each)'
       change: with true
       why: A file is then read twice, to the same end.
-    - line: is none", noEvent
+    - line: is malformed", noEvent
       change: addition
       why: Only the number in the message about a line that is no event.
   audit.Sequencer:

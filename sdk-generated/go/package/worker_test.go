@@ -139,7 +139,7 @@ func Test_what_a_handler_does_wrong_fails_the_attempt(t *testing.T) {
 		}, "no_outcome", "the handler returned no outcome"},
 		"an outcome that is refused": {func(context.Context, *agwp.ClaimedJob) (agwp.Outcome, error) {
 			return agwp.Passed(strings.Repeat("x", 4097)), nil
-		}, "outcome_refused", "the outcome was refused: summary must be text of at most 4096 characters, got \"" + strings.Repeat("x", 100) +
+		}, "outcome_refused", "the outcome was refused: summary must be a string of at most 4096 characters, got \"" + strings.Repeat("x", 100) +
 			"\"... (4,097 characters)"},
 		"a retry": {func(context.Context, *agwp.ClaimedJob) (agwp.Outcome, error) {
 			return agwp.RetryAfter("not_yet", "later", 3599500*time.Millisecond), nil

@@ -106,7 +106,7 @@ final class WrongUseTest {
     try (ServerProcess server = ServerProcess.start(folder)) {
       ObjectNode order = enqueue(server.uri().toString());
 
-      assertThat(wordings(order)).singleElement().asString().startsWith("send a credential");
+      assertThat(wordings(order)).singleElement().asString().startsWith("a credential is required");
       order.put("token", token);
       await().atMost(Duration.ofSeconds(30)).untilAsserted(
           () -> assertThat(wordings(order)).singleElement().asString().endsWith("has expired; ask for a new one").doesNotContain(token));

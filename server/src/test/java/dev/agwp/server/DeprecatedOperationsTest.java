@@ -116,9 +116,9 @@ final class DeprecatedOperationsTest {
   void a_contract_that_does_not_say_since_when_keeps_the_server_from_starting() {
     try (TestDatabase database = TestDatabase.sqlite()) {
       assertThatThrownBy(() -> start(database, d -> operation(d, "getJob").put("deprecated", true)))
-          .isInstanceOf(IllegalStateException.class).hasMessage("getJob is deprecated, and its x-deprecated-since is no date");
+          .isInstanceOf(IllegalStateException.class).hasMessage("getJob is deprecated, but its x-deprecated-since is not a date");
       assertThatThrownBy(() -> start(database, d -> marking("getJob").andThen(more -> operation(more, "getJob").put("x-sunset", "soon")).accept(d)))
-          .isInstanceOf(IllegalStateException.class).hasMessage("getJob is deprecated, and its x-sunset is no date");
+          .isInstanceOf(IllegalStateException.class).hasMessage("getJob is deprecated, but its x-sunset is not a date");
     }
   }
 

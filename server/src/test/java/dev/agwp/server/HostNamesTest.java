@@ -44,7 +44,7 @@ final class HostNamesTest {
 
   @Test
   void a_name_that_is_unknown_or_that_java_cannot_take_is_said_to_be() {
-    assertThat(Command.run(command("serve", "--db=jdbc:postgresql://typo.test/agwp")).output()).contains("no host is known by the name typo.test");
+    assertThat(Command.run(command("serve", "--db=jdbc:postgresql://typo.test/agwp")).output()).contains("unknown host typo.test");
     assertThat(Command.run(command("queues", "--server=http://typo.test")).output()).contains("unknown host");
     assertThat(AgwpCommand.here("queues", "--server=https://agwp.test.").err()).contains("must not have a trailing dot");
   }

@@ -182,6 +182,6 @@ final class HostTest {
     ProcessBuilder command = new AgwpCommand(folder).command("serve", "--port", "0");
     command.environment().put("JDK_JAVA_OPTIONS", "-Dorg.sqlite.tmpdir=" + folder.resolve("none"));
 
-    assertThat(Command.run(command).output()).contains("Could not start", "is not noexec: -Dorg.sqlite.tmpdir=DIR");
+    assertThat(Command.run(command).output()).contains("Could not start", "is not mounted noexec: -Dorg.sqlite.tmpdir=DIR");
   }
 }

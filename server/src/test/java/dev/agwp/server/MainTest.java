@@ -106,7 +106,7 @@ final class MainTest {
     String archive = folder.resolve("file/archive").toString();
     Ran refused = here("serve", "--port", "0", "--db", database(), "--archive", archive);
     assertThat(refused.status()).isEqualTo(1);
-    assertThat(refused.output()).contains("the folder " + archive + " of the archive cannot be made").doesNotContain("\tat ");
+    assertThat(refused.output()).contains("the archive directory " + archive + " cannot be created").doesNotContain("\tat ");
     assertThat(folder.resolve("agwp.db")).doesNotExist();
     assertThat(here("serve", "--archive", "").err()).contains("--archive must name a directory");
     assertThat(here("serve", "--archive", archive, "--no-archive").err()).contains("--archive and --no-archive cannot be combined");
@@ -120,7 +120,7 @@ final class MainTest {
 
       server.process().destroy();
 
-      await().until(() -> get(server.address().resolve("/readyz")).body().contains("stops soon"));
+      await().until(() -> get(server.address().resolve("/readyz")).body().contains("is shutting down"));
       assertThat(post(server.address().resolve("/v1/jobs"), "{\"queue\": \"q\"}").statusCode()).isEqualTo(201);
       assertThat(server.process().waitFor(20, TimeUnit.SECONDS)).isTrue();
       assertThat(server.process().exitValue()).isZero();

@@ -95,8 +95,8 @@ final class DsseEnvelopeTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = ';', value = {
-      "payloadType; 1; has no text payloadType",
-      "payload; null; has no text payload",
+      "payloadType; 1; has no string payloadType",
+      "payload; null; has no string payload",
       "payload; \"QR==\"; payload that is not base64",
       "payload; \"QQ\"; payload that is not base64",
       "payload; \"Q Q==\"; payload that is not base64",
@@ -104,8 +104,8 @@ final class DsseEnvelopeTest {
       "payload; \"%%\"; payload that is not base64",
       "signatures; []; must have 1..8 signatures",
       "signatures; {}; must have 1..8 signatures",
-      "signatures; [{}]; has no text sig",
-      "signatures; [{\"sig\":\"AAAA\",\"keyid\":1}]; has no text keyid",
+      "signatures; [{}]; has no string sig",
+      "signatures; [{\"sig\":\"AAAA\",\"keyid\":1}]; has no string keyid",
       "signatures; [{\"sig\":\"+_==\"}]; sig that is not base64"})
   void what_is_no_envelope_is_refused_with_what_is_wrong(String field, String value, String why) throws IOException {
     ObjectNode json = json();

@@ -39,11 +39,11 @@ final class KeysTest {
     der[12] = 2;
 
     assertThat(VerificationKey.ofDer(der).verifies(TEXT, SigningKey.ofPem(ED25519).sign(TEXT))).isFalse();
-    assertThatThrownBy(VerificationKey.ofDer(der)::requireSound).hasMessageStartingWith("no private key belongs to this key");
+    assertThatThrownBy(VerificationKey.ofDer(der)::requireSound).hasMessageStartingWith("this key cannot have a private key");
 
     byte[] damaged = VerificationKey.ofPem(P256_PUBLIC).der();
     damaged[damaged.length - 1]++;
-    assertThatThrownBy(VerificationKey.ofDer(damaged)::requireSound).hasMessageStartingWith("no private key belongs to this key");
+    assertThatThrownBy(VerificationKey.ofDer(damaged)::requireSound).hasMessageStartingWith("this key cannot have a private key");
   }
 
   /** The points of the orders 1, 2 and 4, and two of the order 8. */
@@ -59,7 +59,7 @@ final class KeysTest {
     forged[0] = 1;
 
     assertThat(IntStream.range(0, 40).filter(text -> key.verifies(new byte[] {(byte) text}, forged))).isEmpty();
-    assertThatThrownBy(key::requireSound).hasMessageStartingWith("no private key belongs to this key");
+    assertThatThrownBy(key::requireSound).hasMessageStartingWith("this key cannot have a private key");
   }
 
   @Test
@@ -129,9 +129,9 @@ final class KeysTest {
     String privatePem = pem("PRIVATE KEY", Base64.getMimeEncoder().encodeToString(pair.getPrivate().getEncoded()));
 
     assertThatThrownBy(() -> VerificationKey.ofPem(publicPem)).isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("this is not an Ed25519 or an ECDSA P-256 key as SubjectPublicKeyInfo");
+        .hasMessage("this is not an Ed25519 or an ECDSA P-256 key in SubjectPublicKeyInfo format");
     assertThatThrownBy(() -> SigningKey.ofPem(privatePem)).isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("this is not an Ed25519 or an ECDSA P-256 key as PKCS#8");
+        .hasMessage("this is not an Ed25519 or an ECDSA P-256 key in PKCS#8 format");
   }
 
   @Test

@@ -71,7 +71,7 @@ final class StatementTest {
       "{; is not one well-formed JSON object",
       "{} {}; is not one well-formed JSON object",
       "\ufeff{}; is not one well-formed JSON object",
-      "{\"_type\":1}; has no text _type",
+      "{\"_type\":1}; has no string _type",
       "{\"_type\":\"https://in-toto.io/Statement/v0.2\"}; must have the _type https://in-toto.io/Statement/v1",
       "{\"_type\":\"a\",\"_type\":\"b\"}; a key appears twice"})
   void what_is_no_statement_is_refused_with_what_is_wrong(String json, String why) {
@@ -92,12 +92,12 @@ final class StatementTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = ';', value = {
-      "{\"fencing_token\":1}; has no text job_id",
+      "{\"fencing_token\":1}; has no string job_id",
       "{\"job_id\":\"j\"}; has no fencing_token",
-      "{\"job_id\":\"j\",\"fencing_token\":0}; is not a whole number, 1..4294967295",
-      "{\"job_id\":\"j\",\"fencing_token\":4294967296}; is not a whole number, 1..4294967295",
-      "{\"job_id\":\"j\",\"fencing_token\":1.0}; is not a whole number, 1..4294967295",
-      "{\"job_id\":\"j\",\"fencing_token\":\"1\"}; is not a whole number, 1..4294967295",
+      "{\"job_id\":\"j\",\"fencing_token\":0}; is not an integer, 1..4294967295",
+      "{\"job_id\":\"j\",\"fencing_token\":4294967296}; is not an integer, 1..4294967295",
+      "{\"job_id\":\"j\",\"fencing_token\":1.0}; is not an integer, 1..4294967295",
+      "{\"job_id\":\"j\",\"fencing_token\":\"1\"}; is not an integer, 1..4294967295",
       "[]; a predicate that is not a JSON object"})
   void a_predicate_of_a_job_that_does_not_bind_it_is_refused(String predicate, String why) {
     assertThatThrownBy(() -> parse(statement(SUBJECT, Statement.JOB_PREDICATE, predicate))).hasMessageContaining(why);

@@ -111,8 +111,7 @@ final class IssuerKeys {
   private static void warnOfShortOnes(JWKSet keys, JWKSet before) {
     keys.getKeys().stream().filter(key -> key instanceof RSAKey && key.size() < RSA_BITS_MIN && !before.getKeys().contains(key))
         .forEach(key -> LOG.warn("an issuer's RSA key with the kid {} has only {} bits, so its JWTs could be forged: "
-            + "have it replaced with a key of {} bits",
-            key.getKeyID(), key.size(), RSA_BITS_MIN));
+            + "have it replaced with a key of {} bits", key.getKeyID(), key.size(), RSA_BITS_MIN));
   }
 
   private static long msSince(long nanos) {

@@ -118,8 +118,7 @@ public final class CheckpointFiles implements AutoCloseable {
       failing = true;
       // The JDK's message is often the file alone.
       folderFails.log("could not write a checkpoint of the audit log, trying again: {}. "
-          + "Check that {} has free space and is writable by the user {}", unwritable,
-          folder, System.getProperty("user.name"));
+          + "Check that {} has free space and is writable by the user {}", unwritable, folder, System.getProperty("user.name"));
       writtenNanos = System.nanoTime();
     } catch (ApiException | PersistenceException | IllegalStateException failed) {
       databaseFails.log(failed);

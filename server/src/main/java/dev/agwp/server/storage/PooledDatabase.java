@@ -198,8 +198,8 @@ abstract sealed class PooledDatabase implements Database permits PostgresqlDatab
     }
     if (kind.isUnavailable(cause)) {
       warnUnavailable(cause);
-      if (DatabaseKind.isReadOnly(cause) && readOnly.log("the database is read-only: reconnecting, "
-          + "in case it is writable again or has failed over")) {
+      if (DatabaseKind.isReadOnly(cause)
+          && readOnly.log("the database is read-only: reconnecting, in case it is writable again or has failed over")) {
         writePool.getHikariPoolMXBean().softEvictConnections();
         poolGeneration.incrementAndGet();
       }

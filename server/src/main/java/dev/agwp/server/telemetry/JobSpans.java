@@ -42,8 +42,8 @@ final class JobSpans {
     this.tracer = tracer;
     sent = meter.counterBuilder("messaging.client.sent.messages").setUnit("{message}").setDescription("Jobs that were enqueued.").build();
     consumed = meter.counterBuilder("messaging.client.consumed.messages").setUnit("{message}").setDescription("Jobs that were claimed.").build();
-    processed = meter.histogramBuilder("messaging.process.duration").setUnit("s").setDescription("Time from a claim until its holder "
-        + "finished the attempt.")
+    processed = meter.histogramBuilder("messaging.process.duration").setUnit("s")
+        .setDescription("Time from a claim until its holder finished the attempt.")
         .setExplicitBucketBoundariesAdvice(BUCKETS).build();
   }
 

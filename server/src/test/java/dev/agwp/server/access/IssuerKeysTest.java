@@ -368,8 +368,8 @@ final class IssuerKeysTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'HTTP/1.1 200 OK\r\nX: ', a, 200, no answer within 5 seconds",
-      "'', 'HTTP/1.1 103 Early Hints\r\n\r\n', 0, it sends more than"})
+  @CsvSource({"'HTTP/1.1 200 OK\r\nX: ', a, 200, no response within 5 seconds",
+      "'', 'HTTP/1.1 103 Early Hints\r\n\r\n', 0, the response has more than"})
   @Thorough
   void a_url_whose_headers_never_end_is_given_up(String first, String again, int everyMs, String why) throws Exception {
     try (ServerSocket issuer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

@@ -308,7 +308,7 @@ final class JwtTest {
 
   @Test
   void a_discovery_document_is_told_from_the_keys_that_it_names() {
-    assertThatThrownBy(() -> IssuerKeys.parsed("{\"jwks_uri\": \"https://login.example/keys\"}")).hasMessageContaining("give the jwks_uri");
+    assertThatThrownBy(() -> IssuerKeys.parsed("{\"jwks_uri\": \"https://login.example/keys\"}")).hasMessageContaining("specify the jwks_uri");
   }
 
   @Test

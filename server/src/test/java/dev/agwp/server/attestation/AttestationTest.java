@@ -150,7 +150,7 @@ final class AttestationTest {
       Api.Answer malformed = api.call("complete", jobId, caller, bare("{}"));
       malformed.refused(400, "invalid_argument");
       assertThat(malformed.json().get("detail").asText())
-          .isEqualTo("attestation.body does not match its media_type: the in-toto Statement has no text _type");
+          .isEqualTo("attestation.body does not match its media_type: the in-toto Statement has no string _type");
       assertThat(malformed.json().at("/errors/0/field").asText()).isEqualTo("attestation.body");
     }
     refused(database, api.call("complete", "no-such-job", "w", bare("{}")), before, 404, "unknown_job");

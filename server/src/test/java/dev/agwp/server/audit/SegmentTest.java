@@ -46,10 +46,10 @@ final class SegmentTest {
 
       for (byte[] forged : List.of(swapped, Arrays.copyOf(swapped, 100), bomb, longer)) {
         file.change("update audit_event set preimage = " + AuditRows.sql(file, forged) + " where seq = 503");
-        assertThat(log.verify().message()).startsWith("event 254 does not give its hash");
+        assertThat(log.verify().message()).startsWith("event 254 does not match its hash");
       }
       file.change("delete from audit_event where seq = 503");
-      assertThat(log.verify().message()).isEqualTo("event 254 is missing: event 504 is the next there is");
+      assertThat(log.verify().message()).isEqualTo("event 254 is missing: the next event is 504");
     }
   }
 

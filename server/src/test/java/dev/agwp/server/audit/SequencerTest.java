@@ -253,7 +253,7 @@ final class SequencerTest {
       database.change("create table kept as select * from audit_head");
       database.change("delete from audit_head");
       log.write(1);
-      await().until(() -> Files.readString(server.log()).contains("the head of the audit log is gone"));
+      await().until(() -> Files.readString(server.log()).contains("the head of the audit log is missing"));
 
       database.change("insert into audit_head select * from kept");
 

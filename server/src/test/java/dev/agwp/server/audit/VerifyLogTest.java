@@ -71,7 +71,7 @@ final class VerifyLogTest {
     try (ALog log = anUnlockedLog(file)) {
       insert(file, 0, FORGED, Chain.empty());
 
-      assertFound(log.verify(), Tampering.EDIT, 0, "an event stands at 0, before the first");
+      assertFound(log.verify(), Tampering.EDIT, 0, "an event has the sequence number 0, before the first");
     }
   }
 
@@ -80,7 +80,7 @@ final class VerifyLogTest {
     try (ALog log = anUnlockedLog(file)) {
       edit(file, 7);
 
-      assertFound(log.verify(), Tampering.EDIT, 6, "event 7 does not give its hash");
+      assertFound(log.verify(), Tampering.EDIT, 6, "event 7 does not match its hash");
     }
   }
 
@@ -89,7 +89,7 @@ final class VerifyLogTest {
     try (ALog log = anUnlockedLog(file)) {
       file.change("update audit_event set chain_hash = " + AuditRows.sql(file, Chain.empty()) + " where seq = 7");
 
-      assertFound(log.verify(), Tampering.EDIT, 6, "event 7 does not give its hash");
+      assertFound(log.verify(), Tampering.EDIT, 6, "event 7 does not match its hash");
     }
   }
 
@@ -100,7 +100,7 @@ final class VerifyLogTest {
       file.change("update audit_event set seq = 7 where seq = 9");
       file.change("update audit_event set seq = 9 where seq = 1000");
 
-      assertFound(log.verify(), Tampering.EDIT, 6, "event 7 does not give its hash");
+      assertFound(log.verify(), Tampering.EDIT, 6, "event 7 does not match its hash");
     }
   }
 
@@ -112,7 +112,7 @@ final class VerifyLogTest {
       }
       insert(file, 7, FORGED, Chain.empty());
 
-      assertFound(log.verify(), Tampering.EDIT, 6, "event 7 does not give its hash; it says now job_completed");
+      assertFound(log.verify(), Tampering.EDIT, 6, "event 7 does not match its hash; it now describes job_completed");
     }
   }
 
@@ -121,7 +121,7 @@ final class VerifyLogTest {
     try (ALog log = anUnlockedLog(file)) {
       file.change("delete from audit_event where seq in (7, 8)");
 
-      assertFound(log.verify(), Tampering.DELETION, 6, "event 7 is missing: event 9 is the next there is");
+      assertFound(log.verify(), Tampering.DELETION, 6, "event 7 is missing: the next event is 9");
     }
   }
 
@@ -143,7 +143,7 @@ final class VerifyLogTest {
     try (ALog log = anUnlockedLog(file)) {
       file.change("delete from audit_event where seq > 20");
 
-      assertFound(log.verify(), Tampering.TRUNCATION, 20, "the log ends at event 20, and its head says 30");
+      assertFound(log.verify(), Tampering.TRUNCATION, 20, "the log ends at event 20, but its head is at 30");
     }
   }
 
@@ -152,7 +152,7 @@ final class VerifyLogTest {
     try (ALog log = anUnlockedLog(file)) {
       file.change("delete from audit_event");
 
-      assertFound(log.verify(), Tampering.TRUNCATION, 0, "its head says 30");
+      assertFound(log.verify(), Tampering.TRUNCATION, 0, "its head is at 30");
     }
   }
 
@@ -161,7 +161,7 @@ final class VerifyLogTest {
     try (ALog log = anUnlockedLog(file)) {
       file.change("delete from audit_head");
 
-      assertFound(log.verify(), Tampering.TRUNCATION, 0, "the head of the log is gone");
+      assertFound(log.verify(), Tampering.TRUNCATION, 0, "the head of the log is missing");
     }
   }
 
@@ -174,7 +174,7 @@ final class VerifyLogTest {
       file.change("update audit_head set seq = 20, chain_hash = " + AuditRows.sql(file, hash));
 
       assertThat(log.verify().tampering()).as("without a checkpoint nothing tells").isNull();
-      assertFound(log.verify(kept), Tampering.TRUNCATION, 20, "the log ends at event 20, and a checkpoint covers 30");
+      assertFound(log.verify(kept), Tampering.TRUNCATION, 20, "the log ends at event 20, but a checkpoint covers 30");
     }
   }
 
@@ -189,7 +189,7 @@ final class VerifyLogTest {
 
       assertThat(log.verify().tampering()).as("without a checkpoint nothing tells").isNull();
       assertThat(log.verify(before).tampering()).as("what it covers is as it was").isNull();
-      assertFound(log.verify(before, kept), Tampering.FORK, 34, "not the one of the checkpoint of that size");
+      assertFound(log.verify(before, kept), Tampering.FORK, 34, "does not match the checkpoint of that size");
     }
   }
 
@@ -198,7 +198,7 @@ final class VerifyLogTest {
     try (ALog log = anUnlockedLog(file)) {
       insert(file, 31, FORGED, Chain.next(log.checkpoint().hash(), 31, Chain.leaf(FORGED)));
 
-      assertFound(log.verify(), Tampering.FORK, 31, "is not the one of the head, which says 30");
+      assertFound(log.verify(), Tampering.FORK, 31, "does not match the head, which is at 30");
     }
   }
 
@@ -207,7 +207,7 @@ final class VerifyLogTest {
     try (ALog log = anUnlockedLog(file)) {
       file.change("update audit_head set chain_hash = " + AuditRows.sql(file, Chain.empty()));
 
-      assertFound(log.verify(), Tampering.FORK, 30, "is not the one of the head");
+      assertFound(log.verify(), Tampering.FORK, 30, "does not match the head");
     }
   }
 
@@ -216,7 +216,7 @@ final class VerifyLogTest {
     try (ALog log = aLog(file)) {
       Checkpoint foreign = Checkpoint.of("another", EVENTS, log.checkpoint().hash());
 
-      assertFound(log.verify(foreign), Tampering.FORK, 30, "the checkpoint is of agwp.dev/audit/another");
+      assertFound(log.verify(foreign), Tampering.FORK, 30, "the checkpoint is for agwp.dev/audit/another");
     }
   }
 

@@ -38,7 +38,7 @@ final class LostMountTest {
       Path first = hanging("checkpoints/0000000000000000001.checkpoint");
       api.aQueuedJob();
 
-      awaitLogged(server, "the folder \\S*checkpoints of checkpoints hangs");
+      awaitLogged(server, "the checkpoint directory \\S*checkpoints hangs");
       assertThat(api.get("/metrics").text()).contains("\nagwp_audit_checkpoints_failing 1");
       assertThat(AgwpCommand.here("doctor", "--server", api.base().toString()).out()).containsPattern("warning +checkpoints ");
 
@@ -59,7 +59,7 @@ final class LostMountTest {
         .redirectError(log.toFile()).start();
 
     try (AgwpCommand.Running starting = new AgwpCommand.Running(server, null, log)) {
-      awaitLogged(starting, "the folder \\S*checkpoints of checkpoints hangs");
+      awaitLogged(starting, "the checkpoint directory \\S*checkpoints hangs");
     }
   }
 
@@ -77,7 +77,7 @@ final class LostMountTest {
 
       try (AgwpCommand.Running server =
           new AgwpCommand(folder).start("serve", "--port", "0", "--db", database.url(), "--retain-cancelled", "1s", "--archive", "archive")) {
-        awaitLogged(server, "the folder \\S*archive of the archive hangs");
+        awaitLogged(server, "the archive directory \\S*archive hangs");
 
         Api api = Api.at(server.address());
         assertThat(api.get("/metrics").text()).contains("\nagwp_retention_failing 1");

@@ -56,7 +56,7 @@ final class AuditCommandsTest {
 
     assertThat(intact).isEqualTo(new Ran(0, "intact: 2 events, verified without a checkpoint\n", ""));
     assertThat(against).isEqualTo(new Ran(0, "intact: 2 events, verified against 1 checkpoint\n", ""));
-    assertThat(tampered).isEqualTo(new Ran(1, "deletion: event 1 is missing: event 2 is the next there is\n", ""));
+    assertThat(tampered).isEqualTo(new Ran(1, "deletion: event 1 is missing: the next event is 2\n", ""));
   }
 
   @Test

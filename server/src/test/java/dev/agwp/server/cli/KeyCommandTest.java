@@ -67,7 +67,8 @@ final class KeyCommandTest {
     Signer signer = Signer.ed25519().addedFor("ci", database);
     List<String> before = keys(database);
 
-    refused(run(database, "key", "add", "--principal", "alice", "--public-key", file(signer)), "is of the principal ci; a key is of one alone");
+    refused(run(database, "key", "add", "--principal", "alice", "--public-key", file(signer)),
+        "belongs to the principal ci; a key can have only one principal");
     refused(run(database, "key", "add", "--principal", "a b", "--public-key", file(Signer.p256())), "printable ASCII characters without spaces");
     refused(run(database, "key", "revoke", "sha256:00"), "no key has the id sha256:00");
     refused(run(database, "key", "show", "sha256:00"), "no key has the id sha256:00");
@@ -75,7 +76,7 @@ final class KeyCommandTest {
     assertThat(keys(database)).isEqualTo(before);
 
     signer.revoke(database);
-    refused(run(database, "key", "add", "--principal", "ci", "--public-key", file(signer)), "was revoked, which is for ever");
+    refused(run(database, "key", "add", "--principal", "ci", "--public-key", file(signer)), "was permanently revoked");
     assertThat(run(database, "key", "revoke", signer.key().id()).status()).as("again").isZero();
   }
 
@@ -96,7 +97,7 @@ final class KeyCommandTest {
       Ran added = run(database, "key", "add", "--principal", "ci", "--public-key", file.toString());
 
       assertThat(added.status()).isEqualTo(2);
-      assertThat(added.err()).contains("write it anew with: openssl pkey");
+      assertThat(added.err()).contains("export it again with: openssl pkey");
     }
     assertThat(keys(database)).isEqualTo(before);
   }

@@ -77,7 +77,7 @@ final class LabelCharactersTest {
 
       response.refused(400, "invalid_argument");
       assertThat(response.json().get("detail").asText())
-          .startsWith("labels[0] must be text of 1..128 characters without commas, double quotes, backslashes or control characters");
+          .startsWith("labels[0] must be a string of 1..128 characters without commas, double quotes, backslashes or control characters");
     }
     assertThat(api.get("/v1/jobs?labels=a%00").json().get("detail").asText()).contains("up to 16 comma-separated labels");
     assertThat(database.number("select count(*) from job")).isZero();

@@ -43,8 +43,8 @@ final class LostClaimTest {
 
     Map<String, String> reasons = Map.of(expired, "not_holder", ended, "job_ended", cancelled, "job_cancelled", failed, "not_holder",
         dead, "job_ended", released, "not_holder");
-    Map<String, String> why = Map.of(expired, "it has another holder", ended, "ended as succeeded", cancelled, "ended as cancelled",
-        failed, "queued again", dead, "ended as dead", released, "queued again");
+    Map<String, String> why = Map.of(expired, "it has another holder", ended, "finished as succeeded", cancelled, "finished as cancelled",
+        failed, "queued again", dead, "finished as dead", released, "queued again");
     List<String> before = database.everything();
     reasons.forEach((jobId, reason) -> {
       STATUS_OF_LOST_CLAIM.forEach((operation, status) -> {

@@ -81,7 +81,7 @@ final class PathRulesTest {
     Leases leases = Leases.of(database.serve());
 
     refusedAt(leases.acquire("alice", List.of("good", "/etc/passwd")), 1, "\"/etc/passwd\" must be relative");
-    refusedAt(leases.acquire("alice", List.of("a\nb")), 0, "\"a\\nb\" must hold no");
+    refusedAt(leases.acquire("alice", List.of("a\nb")), 0, "\"a\\nb\" must not contain");
     refusedAt(leases.acquire("alice", List.of("/" + "\uD83D\uDE80".repeat(200))), 0,
         "\"/" + "\\ud83d\\ude80".repeat(99) + "\"... (201 characters) must");
   }

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Thorough
 final class CausesTest {
   private static final Duration WITHIN = Duration.ofMinutes(1);
-  private static final String REPLACED = "the file of the database was deleted or replaced";
+  private static final String REPLACED = "the database file was deleted or replaced";
 
   @TempDir
   private Path folder;
@@ -79,7 +79,7 @@ final class CausesTest {
         api.aQueuedJob();
 
         database.rows("select pg_terminate_backend(pid) from pg_stat_activity where usename = '" + role + "'");
-        await().atMost(WITHIN).until(() -> api.get("/readyz").text().contains("the database refuses the login of this server"));
+        await().atMost(WITHIN).until(() -> api.get("/readyz").text().contains("the database rejects the login of this server"));
       }
     }
   }
@@ -234,9 +234,9 @@ final class CausesTest {
       database.change("alter table job_dependency rename to gone");
 
       await().atMost(WITHIN)
-          .until(() -> Files.readString(server.log()).lines().anyMatch(line -> line.matches(".*DEBUG.*could not look at jobs that wait.*")));
+          .until(() -> Files.readString(server.log()).lines().anyMatch(line -> line.matches(".*DEBUG.*could not check blocked jobs.*")));
 
-      assertThat(Files.readString(server.log())).containsPattern("WARN.*could not look at jobs that wait.*no such table: job_dependency");
+      assertThat(Files.readString(server.log())).containsPattern("WARN.*could not check blocked jobs.*no such table: job_dependency");
     }
   }
 }

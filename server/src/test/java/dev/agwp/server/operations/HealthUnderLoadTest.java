@@ -71,7 +71,7 @@ final class HealthUnderLoadTest {
       probeUntil(probes, () -> Api.at(address).get("/metrics").text().matches("(?s).*agwp_claims_waiting \\d{3}.*"));
       line.freeze();
       CompletableFuture<Void> second = beginToWait(address);
-      probeUntil(probes, () -> second.isDone() && probe(probes, "/readyz").contains("the database does not answer"));
+      probeUntil(probes, () -> second.isDone() && probe(probes, "/readyz").contains("the database does not respond"));
 
       CompletableFuture.allOf(first, second).join();
       line.mend();

@@ -76,7 +76,7 @@ final class OperationsTest {
       for (String path : List.of("/v1/jobs", "/metrics", "/healthz/../v1/jobs", "/healthz;/../v1/jobs")) {
         assertThat(raw.send("GET " + path + " HTTP/1.1", "", new byte[0])).startsWith("HTTP/1.1 404").contains("only /healthz and /readyz");
       }
-      assertThatThrownBy(() -> database.serve().server().serveProbes(probes.base().getPort())).hasMessageContaining("is that port taken?");
+      assertThatThrownBy(() -> database.serve().server().serveProbes(probes.base().getPort())).hasMessageContaining("is that port in use?");
 
       api.server().close();
       assertThatThrownBy(() -> probes.get("/healthz")).hasCauseInstanceOf(ConnectException.class);
@@ -92,7 +92,7 @@ final class OperationsTest {
     assertThat(api.get("/healthz").status()).isEqualTo(200);
     Api.Answer notReady = api.get("/readyz");
     notReady.refused(503, "unavailable");
-    await().until(() -> api.get("/readyz").text().contains("the database does not have what this server needs"));
+    await().until(() -> api.get("/readyz").text().contains("the database lacks tables or privileges that this server needs"));
     assertThat(notReady.json().toString()).doesNotContainIgnoringCase("select").doesNotContain("relation");
   }
 
@@ -131,7 +131,7 @@ final class OperationsTest {
       // Those who wait for the lock are refused after 5 s.
       assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(4));
       notReady.refused(503, "unavailable");
-      assertThat(notReady.json().get("detail").asText()).isEqualTo("the database does not answer");
+      assertThat(notReady.json().get("detail").asText()).isEqualTo("the database does not respond");
 
       holds.rollback();
       await().until(() -> api.get("/readyz").status() == 200);

@@ -64,7 +64,7 @@ final class ClaimsUnderWayTest {
       assertThat(timeToChange(api, "\"paused\": false, \"max_attempts\": 2")).isLessThan(WAIT);
       assertThat(timeToChange(api, PAUSED)).isBetween(WAIT, WAIT.multipliedBy(3));
       assertThat(timeToChange(api, PAUSED)).isLessThan(WAIT);
-      assertThat(log.lines()).singleElement().asString().contains("before the change of queue q is still open");
+      assertThat(log.lines()).singleElement().asString().contains("before queue q was changed is still open");
     }
   }
 
@@ -88,7 +88,7 @@ final class ClaimsUnderWayTest {
       database.change("revoke select on pg_locks from public, postgres");
 
       assertThat(changeLater(api, PAUSED).join().get("paused").asBoolean()).isTrue();
-      assertThat(log.lines()).singleElement().asString().contains("could not be waited for", "pg_locks");
+      assertThat(log.lines()).singleElement().asString().contains("waiting for claims in progress failed", "pg_locks");
     }
   }
 

@@ -29,7 +29,7 @@ final class QueueLocksTest {
 
       assertThat(database.<List<String>>inTransaction(tx -> locks.lock(tx, BOTH))).containsExactly("prompted");
       assertThat(locks.freed(database)).containsExactly("beside");
-      assertThat(log.lines()).map(ILoggingEvent::getFormattedMessage).anyMatch(line -> line.startsWith("nothing is claimed from [prompted]: "));
+      assertThat(log.lines()).map(ILoggingEvent::getFormattedMessage).anyMatch(line -> line.startsWith("no jobs can be claimed from [prompted]: "));
 
       typed.execute("rollback");
       assertThat(locks.freed(database)).containsExactly("prompted");

@@ -70,7 +70,7 @@ final class HangingDiskTest {
 
       assertThat(disk.hangs()).isCompleted();
       await().untilAsserted(() -> assertThat(log.lines()).anySatisfy(line -> {
-        assertThat(line.getFormattedMessage()).contains("cannot be ended; it is at ", "Unsafe.park");
+        assertThat(line.getFormattedMessage()).contains("cannot be interrupted; it is at ", "Unsafe.park");
         assertThat(line.getKeyValuePairs()).contains(new KeyValuePair("request_id", requestId));
       }));
     }
@@ -112,7 +112,7 @@ final class HangingDiskTest {
 
       others.forEach(other -> assertThat(other).succeedsWithin(AT_THE_LATEST).extracting(Api.Answer::code).isEqualTo("unavailable"));
       assertThat(api.job(jobId).get("state").asText()).isEqualTo("claimed");
-      await().atMost(ofSeconds(20)).untilAsserted(() -> assertThat(api.get("/readyz").text()).contains("a write to the database does not end"));
+      await().atMost(ofSeconds(20)).untilAsserted(() -> assertThat(api.get("/readyz").text()).contains("a write to the database is stuck"));
       assertThat(api.get("/healthz").status()).isEqualTo(200);
     }
     await().until(() -> api.get("/readyz").status() == 200);
@@ -127,7 +127,7 @@ final class HangingDiskTest {
       CompletableFuture.runAsync(FieldSupport.extraction().fieldValue("database", Database.class, api.server())::shrink);
       assertThat(disk.hangs()).succeedsWithin(AT_THE_LATEST);
 
-      await().atMost(ofSeconds(20)).untilAsserted(() -> assertThat(api.get("/readyz").text()).contains("a write to the database does not end"));
+      await().atMost(ofSeconds(20)).untilAsserted(() -> assertThat(api.get("/readyz").text()).contains("a write to the database is stuck"));
     }
     await().until(() -> api.get("/readyz").status() == 200);
   }

@@ -130,7 +130,7 @@ final class CutLogTest {
       CutRow none = opened.read(tx -> AuditMapper.of(tx).cut());
 
       assertThatThrownBy(() -> ArchivedEvents.write(opened, none, LATER, LATER, null, () -> cut(database, 2)))
-          .hasMessage("a server has cut the audit log behind event 0 while it was read; try again");
+          .hasMessage("a server truncated the audit log after event 0 while it was being read; try again");
     }
   }
 
@@ -146,9 +146,10 @@ final class CutLogTest {
     List<JsonNode> events = lines("audit-v1-");
     ((ObjectNode) events.get(1)).put("outcome", "forged");
     Files.delete(file);
-    assertThat(verify(database, "--archive", archive.toString()).err()).contains("no file goes on behind event 0");
+    assertThat(verify(database, "--archive", archive.toString()).err()).contains("no archive file continues after event 0");
     write(file, events.get(0) + "\n" + events.get(1));
-    assertThat(verify(database, "--archive", archive.toString()).out()).startsWith("edit: what the line of event 2 tells is not what was sealed");
+    assertThat(verify(database, "--archive",
+        archive.toString()).out()).startsWith("edit: the archived line of event 2 does not match what was sealed");
     Files.writeString(file, "nonsense");
     assertThat(verify(database, "--archive", archive.toString()).err()).contains(file.getFileName() + " is damaged").doesNotContain("Exception");
   }
@@ -230,19 +231,19 @@ final class CutLogTest {
     assertThat(verify(database, withKey).out()).startsWith("deletion: event 5 is missing");
     // As if it had been cut there, with what the owner of the database can write.
     database.change("update audit_cut set seq = 5, chain_hash = (select chain_hash from audit_event where seq = 6)");
-    assertThat(verify(database, withKey).out()).startsWith("deletion: events 1 to 5 are missing, and no checkpoint that the key of --key has signed");
-    assertThat(verify(database).out()).startsWith("deletion: events 1 to 5 are missing, and no checkpoint stands for them");
+    assertThat(verify(database, withKey).out()).startsWith("deletion: events 1 to 5 are missing, and no checkpoint signed by --key");
+    assertThat(verify(database).out()).startsWith("deletion: events 1 to 5 are missing, and no checkpoint covers them");
     // Nor does it help him that the log was seen by others, who have signed checkpoints of it.
     database.change("update audit_cut set seq = 7, checkpoint = '" + Files.readString(late)
         + "', chain_hash = (select chain_hash from audit_event where seq = 7)");
     database.change("delete from audit_event");
-    assertThat(verify(database, withKey).out()).startsWith("deletion: events 1 to 7 are missing, and no checkpoint that the key of --key has signed");
+    assertThat(verify(database, withKey).out()).startsWith("deletion: events 1 to 7 are missing, and no checkpoint signed by --key");
     Ran withArchive = verify(database, "--archive", archive.toString());
     assertThat(withArchive.status()).isEqualTo(2);
-    assertThat(withArchive.err()).contains("no file goes on behind event 4, and the log begins after event 7");
+    assertThat(withArchive.err()).contains("no archive file continues after event 4, and the log begins after event 7");
     database.change("update audit_cut set seq = 4, checkpoint = 'none'");
-    assertThat(verify(database, "--archive", archive.toString()).err()).as("with another hash").contains("no file goes on behind event 4");
-    assertThat(verify(database).out()).startsWith("deletion: events 1 to 4 are missing, and no checkpoint stands for them");
+    assertThat(verify(database, "--archive", archive.toString()).err()).as("with another hash").contains("no archive file continues after event 4");
+    assertThat(verify(database).out()).startsWith("deletion: events 1 to 4 are missing, and no checkpoint covers them");
   }
 
   @EveryDatabase
@@ -271,7 +272,7 @@ final class CutLogTest {
 
     assertThat(database.rows("select seq, checkpoint from audit_cut")).containsExactly("2|none");
     assertThat(database.number("select count(*) from audit_event")).isEqualTo(3);
-    assertThat(verify(database).out()).startsWith("deletion: events 1 to 2 are missing, and no checkpoint stands for them");
+    assertThat(verify(database).out()).startsWith("deletion: events 1 to 2 are missing, and no checkpoint covers them");
   }
 
   @EveryDatabase

@@ -210,7 +210,7 @@ final class SchedulesTest {
     Api.Answer answer = set(api, "s", YEARLY, "\"job\": {\"queue\": \"q\", \"payload\": {\"a\": " + "1".repeat(998) + "e9}}");
 
     answer.refused(400, "invalid_argument");
-    assertThat(answer.text()).contains("job.payload holds a number");
+    assertThat(answer.text()).contains("job.payload contains a number");
     assertThat(database.number("select count(*) from schedule")).isZero();
   }
 

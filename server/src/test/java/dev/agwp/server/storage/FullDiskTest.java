@@ -131,7 +131,7 @@ final class FullDiskTest {
 
     Command.Finished refused = Command.run(serve());
     assertThat(refused.status()).isEqualTo(1);
-    assertThat(refused.output()).startsWith("Could not start: the disk of the database is full; free some megabytes").hasLineCount(1);
+    assertThat(refused.output()).startsWith("Could not start: the disk of the database is full; free a few megabytes").hasLineCount(1);
     // The driver unpacks its library among the temporary files, which are often on the same disk, and logs that it cannot.
     ProcessBuilder oneDisk = serve();
     oneDisk.environment().put("JAVA_TOOL_OPTIONS", "-Dorg.sqlite.tmpdir=" + disk.folder());

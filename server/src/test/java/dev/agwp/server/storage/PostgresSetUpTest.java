@@ -128,7 +128,7 @@ final class PostgresSetUpTest {
     try (TestDatabase database = asOfTheLastRelease(); Connection other = database.connect(); Statement statement = other.createStatement()) {
       statement.execute("begin; update job set priority = 1");
       assertThatThrownBy(() -> AgwpDatabase.open(database.url() + "&options=-c%20lock_timeout=100ms")).isInstanceOf(CannotOpenDatabase.class)
-          .hasMessageContaining("another transaction was in the way").hasMessageEndingWith("start again");
+          .hasMessageContaining("another transaction blocked the migration").hasMessageEndingWith("start again");
 
       statement.execute("commit; " + PUBLISH);
       statement.execute("begin isolation level repeatable read; lock table "
@@ -153,7 +153,7 @@ final class PostgresSetUpTest {
       String ofReader = database.url() + "&options=-c%20role=pg_read_all_data";
 
       assertThatThrownBy(() -> AgwpDatabase.open(ofReader)).isInstanceOf(CannotOpenDatabase.class)
-          .hasMessageContaining("permission denied for schema public. Run agwp-server token list, which migrates, as a role that owns the schema");
+          .hasMessageContaining("permission denied for schema public. To migrate, run agwp-server token list as a role that owns the schema");
     }
   }
 

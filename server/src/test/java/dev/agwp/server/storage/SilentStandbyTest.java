@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SilentStandbyTest {
   private static final Duration WITHIN = ofSeconds(30);
   private static final String HANGING = "select count(*) from pg_stat_activity where wait_event = 'SyncRep'";
-  private static final String FAULT = "the database cannot commit, since its synchronous standby does not answer";
+  private static final String FAULT = "the database cannot commit, because its synchronous standby does not respond";
 
   private final EmbeddedPostgres postgresql = TestPostgresql.start();
   private final TestDatabase database = TestDatabase.emptyIn(postgresql);

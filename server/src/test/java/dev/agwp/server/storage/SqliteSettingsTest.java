@@ -34,7 +34,8 @@ final class SqliteSettingsTest {
     AgwpDatabase.open("jdbc:sqlite:file://" + folder + "/a%20b+c.db?cache=private").close();
 
     assertThat(folder.toFile().list()).contains("a b+c.db").allMatch(name -> name.startsWith("a b+c.db"));
-    assertThatThrownBy(() -> AgwpDatabase.open("jdbc:sqlite:" + folder + "/d.db?unknown=1")).hasMessageEndingWith("take the parameters off the URL");
+    assertThatThrownBy(() -> AgwpDatabase.open("jdbc:sqlite:" + folder + "/d.db?unknown=1"))
+        .hasMessageEndingWith("remove the parameters from the URL");
   }
 
   @Test

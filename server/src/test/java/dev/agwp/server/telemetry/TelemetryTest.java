@@ -214,7 +214,7 @@ final class TelemetryTest {
 
       assertThat(Files.readAllLines(server.log()))
           .anyMatch(line -> line.endsWith("completed in q, attempts 1 request_id=" + requestId + " job_id=" + jobId + " trace_id=" + trace))
-          .anyMatch(line -> line.contains("has not taken the last spans"));
+          .anyMatch(line -> line.contains("did not accept the last spans"));
     }
   }
 

@@ -46,7 +46,7 @@ final class LastDeliveryTest {
       }
 
       stop.join();
-      assertThat(database.rows("select last_error from webhook where paused")).containsExactly("event 2 was answered with 410");
+      assertThat(database.rows("select last_error from webhook where paused")).containsExactly("event 2 failed with HTTP status 410");
     }
   }
 

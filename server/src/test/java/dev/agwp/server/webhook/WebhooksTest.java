@@ -127,7 +127,7 @@ final class WebhooksTest {
     String second = api.aQueuedJob();
 
     JsonNode paused = await().until(() -> api.get(PATH).ok(), webhook -> webhook.get("paused").asBoolean());
-    assertThat(paused.toString()).contains("\"failures\":2", "event 2 was answered with 410");
+    assertThat(paused.toString()).contains("\"failures\":2", "event 2 failed with HTTP status 410");
     assertThat(api.get("/metrics").text()).contains("\nagwp_webhooks_failing 1");
     api.patch(PATH, "{\"paused\": false}").ok();
 
@@ -153,7 +153,7 @@ final class WebhooksTest {
 
     JsonNode waits = await().until(() -> api.get(PATH).ok(), webhook -> webhook.has("last_error"));
 
-    assertThat(waits.get("last_error").asText()).isEqualTo("event 3 was answered with 429");
+    assertThat(waits.get("last_error").asText()).isEqualTo("event 3 failed with HTTP status 429");
     assertThat(Duration.between(Instant.now(), Instant.parse(waits.get("next_attempt_at").asText())))
         .isBetween(Duration.ofMinutes(59), Duration.ofHours(1));
     assertThat(api.get("/metrics").text()).contains("\nagwp_webhooks_failing 1");
@@ -216,7 +216,7 @@ final class WebhooksTest {
       }
 
       assertThat(await().until(() -> api.get(PATH).ok(), webhook -> webhook.has("last_error")).get("last_error").asText())
-          .endsWith("it sends more than 65536 bytes");
+          .endsWith("the response has more than 65536 bytes");
     }
   }
 

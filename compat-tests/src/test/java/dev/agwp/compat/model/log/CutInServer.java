@@ -94,7 +94,7 @@ final class CutInServer implements InServer.Played {
       case "keep" -> goesOnTo(NOTE, replica);
       case "note cut" -> goesOnTo(step.answer().equals("noted") ? REMOVE : Held.END, replica);
       case "end" -> assertThat(String.valueOf(replica.finish()))
-          .matches(step.answer().equals("gap") ? ".*a server has cut the audit log behind event.*" : "true|false");
+          .matches(step.answer().equals("gap") ? ".*a server truncated the audit log after event.*" : "true|false");
       case "dies" -> replica.kill();
       default -> throw new IllegalArgumentException(step.call());
     }

@@ -176,7 +176,7 @@ final class GatesTest {
 
     database.change("delete from job where job_id = '" + unit + "'");
     assertThat(gate.state()).isEqualTo("undecided: passed");
-    assertThat(gate.get().get("summary").asText()).contains("Deleted or not enqueued: 1 of its checks.");
+    assertThat(gate.get().get("summary").asText()).contains("Checks that were deleted or not enqueued: 1.");
     database.change("delete from job");
     gate.tryGet().refused(404, "not_found");
     assertThat(ids(api, "")).isEmpty();

@@ -76,7 +76,7 @@ final class FewDescriptorsTest {
       crowd(server, LIMIT);
 
       await().atMost(WITHIN).until(() -> Path.of("/proc/" + server.process().pid() + "/fd").toFile().list().length == LIMIT);
-      assertThat(server.log()).content().contains("so new ones may wait");
+      assertThat(server.log()).content().contains("so new connections may wait");
     }
   }
 
@@ -90,7 +90,7 @@ final class FewDescriptorsTest {
     try (Running server = start(options)) {
       URI probes = URI.create(server.process().inputReader(StandardCharsets.UTF_8).readLine().replaceFirst(".* ", ""));
       crowd(server, LIMIT);
-      await().atMost(WITHIN).until(() -> Files.readString(server.log()).contains("of 1024 file descriptors, so new ones may wait"));
+      await().atMost(WITHIN).until(() -> Files.readString(server.log()).contains("of 1024 file descriptors, so new connections may wait"));
 
       assertThat(server.log()).content().contains("1024 file descriptors are too few for --connections-max 10000", "to 10500", "option to 524");
       await().atMost(WITHIN).during(Duration.ofSeconds(1)).until(() -> get(SocketFactory.getDefault(), probes, "/healthz").contains(" 200 "));

@@ -222,10 +222,10 @@ final class TlsTest {
     assertRefused("cert.pem", "old.pem", "openssl pkcs8 -topk8 -nocrypt");
     assertRefused("cert.pem", "missing.pem", "there is no file");
     assertRefused("cert.pem", "another", "another cannot be read");
-    assertRefused("empty.pem", "key.pem", "holds no certificate");
-    assertRefused("key.pem", "key.pem", "does not hold certificates");
+    assertRefused("empty.pem", "key.pem", "contains no certificate");
+    assertRefused("key.pem", "key.pem", "does not contain valid PEM certificates");
     Files.writeString(files.resolve("twice.pem"), Files.readString(files.resolve("cert.pem")).repeat(2));
-    assertRefused("twice.pem", "key.pem", "then that of its authority, and so on, each once");
+    assertRefused("twice.pem", "key.pem", "followed by its CA chain in order, without duplicates");
   }
 
   @ParameterizedTest

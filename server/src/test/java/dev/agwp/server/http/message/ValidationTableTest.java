@@ -208,7 +208,7 @@ final class ValidationTableTest {
     Api.Answer answer = api.post("/v1/jobs", "{\"queue\": \"v\", \"payload\": {\"sizes\": [1, 1e99999999999]}}");
 
     answer.refused(400, "invalid_argument");
-    assertThat(answer.json().get("detail").asText()).isEqualTo("payload.sizes[1] has an exponent that is out of range; send it as text");
+    assertThat(answer.json().get("detail").asText()).isEqualTo("payload.sizes[1] has an exponent that is out of range; send it as a string");
   }
 
   @Test

@@ -65,7 +65,7 @@ final class DependenciesTest {
     api.post("/v1/jobs/" + ids.get(0) + "/complete", "{\"worker\": \"w\", \"outcome\": \"failed\"}").ok();
 
     assertThat(api.get("/v1/jobs/" + ids.get(2) + "?wait_seconds=20").ok().get("state").asText()).isEqualTo("cancelled");
-    assertThat(api.job(ids.get(1)).get("last_error").toString()).contains("dependency_failed", ids.get(0) + ", which ended as failed");
+    assertThat(api.job(ids.get(1)).get("last_error").toString()).contains("dependency_failed", ids.get(0) + ", which finished as failed");
     assertThat(AuditRows.kinds(database)).filteredOn("job_cancelled"::equals).hasSize(2);
     api.retry(ids.get(1)).ok();
     assertThat(claimed(api)).isEmpty();
@@ -200,7 +200,7 @@ final class DependenciesTest {
     Api some = api.as(database.aToken("ci", new NamePatterns(List.of("q")), Scope.ENQUEUE));
     List<String> before = database.everything();
 
-    assertThat(refusal(some, job("x", "a"), job("a", "b"), job("b", "a"))).isEqualTo("jobs[1].after must not make a cycle, got a after b after a");
+    assertThat(refusal(some, job("x", "a"), job("a", "b"), job("b", "a"))).isEqualTo("jobs[1].after must not form a cycle, got a after b after a");
     assertThat(refusal(some, job("a"), job("b", "a", "typo"))).startsWith("jobs[1].after must contain names of jobs in this batch").contains("typo");
     assertThat(refusal(some, job("a"), job("a"))).startsWith("jobs[1].name must be unique within the batch");
     assertThat(refusal(some, job("a", ofOthers))).startsWith("jobs[0].after must contain names of jobs in this batch");

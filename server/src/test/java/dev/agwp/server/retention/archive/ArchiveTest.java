@@ -270,7 +270,7 @@ public final class ArchiveTest {
     }
     String ofOne = "--archive=" + folder.resolve("b");
 
-    assertThat(here("audit", "verify", "--db", database.url(), ofOne).err()).contains("no file goes on behind event 0");
+    assertThat(here("audit", "verify", "--db", database.url(), ofOne).err()).contains("no archive file continues after event 0");
     assertThat(here("audit", "verify", "--db", database.url(), ofOne, "--archive=" + folder.resolve("a")).out()).startsWith("intact: ");
   }
 
