@@ -23,6 +23,9 @@ const EMPHASIS = {
 /** @type {Style} */
 export const PLAIN = {};
 
+/** Removes all escape sequences. @param {string} text */
+export const stripAnsi = (text) => text.replace(ESCAPE, '');
+
 /**
  * @param {string} line
  * @param {Style} initial the style that the previous line left active

@@ -1,6 +1,6 @@
 import { blob, parse } from './api.js';
 import { badge, code, facts, h } from './elements.js';
-import { downloadButton } from './widgets.js';
+import { command, downloadButton } from './widgets.js';
 
 const ENVELOPE = /^application\/vnd\.(dsse\.envelope\.v1\+json|in-toto(\.[^+]+)?\+dsse)\s*(;|$)/;
 const BUNDLE = /^application\/vnd\.dev\.sigstore\.bundle(\.v0\.[123])?\+json\s*(;|$)/;
@@ -37,7 +37,24 @@ export async function attestation(job) {
       Key: job.attestation_key_id && h('code', {}, job.attestation_key_id),
       Digest: [h('code', {}, job.attestation_digest), isNamed && ' matches the content below'],
     }),
+    !job.attestation_key_id && notVerifiedHelp(job),
     code(statement(await body.text(), body.type)),
+  ];
+}
+
+/** Explains "Not verified" for a job or a gate's check, with the commands that get a rerun verified. */
+export function notVerifiedHelp({ claimed_by }) {
+  const principal = /^([\w.:@/-]+)\|/.exec(claimed_by ?? '')?.[1] ?? 'PRINCIPAL';
+  return [
+    h(
+      'p',
+      {},
+      'Not verified means that the attestation is unsigned, that its key was not registered for the worker when the job finished, or that it ',
+      "is not a statement about this job. To create a key and register it, run these commands with the server's database:",
+    ),
+    command('openssl genpkey -algorithm ed25519 -out worker.pem && openssl pkey -in worker.pem -pubout -out worker.pub'),
+    command(`agwp-server key add --principal ${principal} --public-key worker.pub`),
+    h('p', {}, 'Then start ag-worker with ', h('code', {}, '--key worker.pem'), ' and rerun the job. The server verifies only new results.'),
   ];
 }
 

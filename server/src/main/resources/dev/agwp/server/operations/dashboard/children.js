@@ -2,7 +2,7 @@
 import { get, ifAllowed, list } from './api.js';
 import { button } from './ask.js';
 import { h, link, numeric, table } from './elements.js';
-import { detailsOf, jobLink, runTime } from './job-text.js';
+import { jobLink, listLine, runTime } from './job-text.js';
 import { remember } from './page-state.js';
 import { STATUS_FILTERS, STATUS_LABELS, filterOf, statusBadge, statusOf } from './status.js';
 import { card, duration } from './widgets.js';
@@ -35,7 +35,7 @@ export async function childrenCard(job, total) {
       statusBadge(statusOf(child)),
       link(child.queue, 'queues', child.queue),
       duration(runTime(child)),
-      detailsOf(child).slice(0, 200).split('\n')[0],
+      listLine(child),
     ]);
   const found = STATUS_FILTERS.reduce((sum, [status]) => sum + (counts.get(status) ?? 0), 0);
   const cause = everywhere ? 'deleted' : `your token is limited to specific queues, so only ${job.queue} was searched`;

@@ -39,7 +39,7 @@ const isKnown = (value) => value !== undefined && value !== null && value !== fa
 /** A length of time in its largest unit. */
 export function length(seconds) {
   const [unit, size] = UNITS.find(([, size]) => seconds >= size) ?? UNITS.at(-1);
-  return `${Math.floor(seconds / size)} ${unit}`;
+  return `${Math.max(0, Math.floor(seconds / size))} ${unit}`;
 }
 
 /** How long ago, or ahead, a time of the contract is; the time itself is its title. */
@@ -48,7 +48,8 @@ export function when(time) {
     return undefined;
   }
   const seconds = (now() - Date.parse(time)) / 1000;
-  return h('time', { datetime: time, title: new Date(time).toLocaleString() }, seconds > -1 ? `${length(seconds)} ago` : `in ${length(-seconds)}`);
+  // now() comes from the Date header, which has whole seconds and takes time to arrive, so a past time can appear to be slightly ahead.
+  return h('time', { datetime: time, title: new Date(time).toLocaleString() }, seconds > -2 ? `${length(seconds)} ago` : `in ${length(-seconds)}`);
 }
 
 /**

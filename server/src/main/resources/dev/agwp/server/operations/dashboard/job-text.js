@@ -1,6 +1,15 @@
-/** @import { Job } from './types.js' */
+/** @import { Job, Tests } from './types.js' */
+import { stripAnsi } from './ansi.js';
 import { now, query } from './api.js';
-import { h } from './elements.js';
+import { count, h } from './elements.js';
+
+const OUTPUT_LINES_MAX = 20;
+const HEADLINE_CHARS_MAX = 200;
+const PREVIEW_CHARS_MAX = 80;
+/** With these reasons, ag-worker sends the end of the output as the error message. */
+const COMMAND_ENDED = /^(exit_status|killed_by_signal)_\d+$/;
+/** Matches "1 failed" and "AssertionError", but not a stack frame. */
+const REPORTS_FAILURE = /^(?!\s+at ).*(\bfail(ed|ures?)?|error|exception)\b/i;
 
 /** The end of a job ID is random; its start is a time that neighbouring jobs share. @param {Job} job */
 export const nameOf = (job) => job.name ?? `Job ${job.job_id.slice(-8)}`;
@@ -20,19 +29,96 @@ export const jobsAddress = (filters) => `#/jobs${query(filters)}`;
  */
 export const jobLink = (job) => h('a', { href: jobAddress(job.job_id), class: 'name' }, nameOf(job));
 
-/** @param {Job} job */
-export const errorOf = (job) => [job.last_error?.reason, job.last_error?.message].filter(Boolean).join(': ');
+/** Returns the lines as a terminal leaves them: without escape sequences, and overwritten after a carriage return. @param {string} text */
+const plainLines = (text) =>
+  stripAnsi(text)
+    .trimEnd()
+    .split('\n')
+    .map((line) => line.trimEnd().split('\r').at(-1) ?? '');
 
-/** Returns what best explains the job's status, possibly on several lines. @param {Job} job */
+/** @param {string} output */
+function endOf(output) {
+  const lines = plainLines(output);
+  return (lines.length > OUTPUT_LINES_MAX ? ['…', ...lines.slice(-OUTPUT_LINES_MAX)] : lines).join('\n');
+}
+
+/** Returns the last line that reports a failure, or else the last line. @param {string} output */
+function failureLine(output) {
+  const lines = plainLines(output).slice(-OUTPUT_LINES_MAX).reverse();
+  return lines.find((line) => REPORTS_FAILURE.test(line)) ?? lines[0];
+}
+
+/** @type {(text: string, charsMax: number) => string} */
+const shorten = (text, charsMax) => (text.length > charsMax ? `${text.slice(0, charsMax - 1)}…` : text);
+
+/**
+ * Returns the `result.tests` of a failed job if a test failed. Any worker can write a result, so the shape is checked.
+ *
+ * @param {Job} job
+ * @returns {Required<Tests> | undefined}
+ */
+function failedTestsOf({ outcome, result }) {
+  const { total, failed, failures } = /** @type {{ tests?: Tests } | undefined} */ (result)?.tests ?? { total: 0, failed: 0 };
+  if (outcome !== 'failed' || !Number.isInteger(total) || !(failed > 0) || !Array.isArray(failures)) {
+    return undefined;
+  }
+  return { total, failed, failures: failures.map((each) => ({ name: stripAnsi(`${each?.name ?? ''}`), message: `${each?.message ?? ''}` })) };
+}
+
+/** @param {Tests} tests */
+const testsHeadline = ({ failed, total }) => `${failed.toLocaleString()} of ${count(total, 'test')} failed`;
+
+/** @param {Required<Tests>} tests */
+function testsText(tests) {
+  const listed = tests.failures.flatMap(({ name, message }) => ['', name, ...(message ? plainLines(message) : []).map((line) => `    ${line}`)]);
+  const more = tests.failed - tests.failures.length;
+  return [testsHeadline(tests), ...listed, ...(more > 0 ? ['', `and ${more.toLocaleString()} more`] : [])].join('\n');
+}
+
+/** Returns the end of a command's output, or else the whole message, because a stack trace starts with its cause. @param {Job['last_error']} error */
+export function errorText({ reason, message = '' } = { reason: '' }) {
+  const [separator, text] = COMMAND_ENDED.test(reason) ? [':\n', endOf(message)] : [': ', plainLines(message).join('\n')];
+  return [reason, text].filter(Boolean).join(separator);
+}
+
+/** Returns what best explains the job's status, on several lines: the failed tests, the end of the output, or the error. @param {Job} job */
 export function detailsOf(job) {
   if (job.state === 'claimed') {
-    return [job.progress !== undefined && `${job.progress} %`, job.status_message].filter(Boolean).join(' ');
+    return [job.progress !== undefined && `${job.progress} %`, stripAnsi(job.status_message ?? '')].filter(Boolean).join(' ');
   }
-  if (job.last_error?.reason === 'dependency_failed') {
-    return '';
+  if (job.state !== 'succeeded') {
+    return job.last_error?.reason === 'dependency_failed' ? '' : errorText(job.last_error);
   }
-  return job.state === 'succeeded' ? (job.summary ?? '') : errorOf(job);
+  const tests = failedTestsOf(job);
+  return tests ? testsText(tests) : endOf(job.summary ?? '');
 }
+
+/** Returns the line of `detailsOf` that matters most. @param {Job} job */
+export const headlineOf = (job) => shorten(headline(job).trim(), HEADLINE_CHARS_MAX);
+
+/** @param {Job} job */
+function headline(job) {
+  const tests = failedTestsOf(job);
+  if (tests) {
+    return [testsHeadline(tests), tests.failures.map(({ name }) => name).join(', ')].filter(Boolean).join(': ');
+  }
+  if (job.state === 'succeeded') {
+    return job.outcome === 'failed' ? failureLine(job.summary ?? '') : (plainLines(job.summary ?? '').at(-1) ?? '');
+  }
+  const { reason = '', message } = job.last_error ?? {};
+  const isOutput = job.state !== 'claimed' && message && COMMAND_ENDED.test(reason);
+  return isOutput ? `${reason}: ${failureLine(message).trim()}` : detailsOf(job).split('\n')[0];
+}
+
+/** Returns the start of an unnamed job's payload, such as `path: README.md, retries: 2`, and otherwise ''. @param {Job} job */
+export function payloadPreview({ name, payload }) {
+  const fields = Object.entries(name ? {} : (payload ?? {}));
+  const text = fields.map(([key, value]) => `${key}: ${typeof value === 'string' ? value : JSON.stringify(value)}`).join(', ');
+  return shorten(stripAnsi(text).replace(/\s+/g, ' '), PREVIEW_CHARS_MAX);
+}
+
+/** Returns the line that a list shows beside the job's name. @param {Job} job */
+export const listLine = (job) => [payloadPreview(job), headlineOf(job)].filter(Boolean).join(' · ');
 
 /** Returns the milliseconds of the current or final attempt, or undefined while the job is waiting. @param {Job} job */
 export function runTime(job) {

@@ -1,4 +1,5 @@
 /** @import { Job, Page, Parameters } from './types.js' */
+import { stripAnsi } from './ansi.js';
 import { get } from './api.js';
 import { artifactsCard } from './artifacts.js';
 import { attemptsTable } from './attempts.js';
@@ -9,8 +10,10 @@ import { gateLink } from './gates.js';
 import { jobActions } from './job-actions.js';
 import { jobEvents } from './job-events.js';
 import { historyTable, staleWorkerNotices } from './job-history.js';
-import { jobAddress, jobPath, jobsAddress, nameOf, runTime } from './job-text.js';
+import { detailsOf, errorText, headlineOf, jobAddress, jobPath, jobsAddress, nameOf, runTime } from './job-text.js';
 import { logViewer } from './log-viewer.js';
+import { keep } from './page-state.js';
+import { rerunsNotice } from './reruns.js';
 import { statusBadge, statusOf } from './status.js';
 import { stepCards } from './steps.js';
 import { card, duration, emptyState, notice, tabs } from './widgets.js';
@@ -38,11 +41,12 @@ const WAITING_FOR = {
 export async function jobPage(id, { later, attempt }) {
   /** @type {Job} */
   const job = await get(jobPath(id));
-  const [history, dependencies, artifacts, steps, statement] = await Promise.all([
+  const [history, dependencies, artifacts, steps, reruns, statement] = await Promise.all([
     jobEvents(job, Boolean(later)),
     dependenciesCard(job),
     artifactsCard(job),
     stepCards(job),
+    rerunsNotice(job),
     job.attestation_digest && attestation(job),
   ]);
   const shown = Number(attempt) >= 1 && Number(attempt) <= job.attempts ? Math.floor(Number(attempt)) : job.attempts;
@@ -54,6 +58,7 @@ export async function jobPage(id, { later, attempt }) {
     status: statusBadge(statusOf(job)),
     actions: jobActions(job),
     content: [
+      reruns,
       error ? errorNotice('retrying', `Attempt ${shown} failed`, error) : outcomeNotice(job),
       staleWorkerNotices(history.events),
       h('div', { class: 'with-side' }, logCard(job, shown), card('Details', details(job))),
@@ -62,7 +67,7 @@ export async function jobPage(id, { later, attempt }) {
       card('Attempts', attemptsTable(job, history.events)),
       dependencies,
       card('History', historyTable(job, history)),
-      h('div', { class: 'columns' }, job.payload && card('Payload', code(job.payload)), job.result && card('Result', code(job.result))),
+      h('div', { class: 'columns' }, job.payload && card('Payload', code(job.payload)), resultCard(job)),
       statement && card('Attestation', statement, attestationDownload(job)),
     ],
   };
@@ -81,13 +86,17 @@ const attemptError = async (job, attempt) => (await get(`${jobPath(job.job_id)}/
 function outcomeNotice(job) {
   const status = statusOf(job);
   if (status === 'failed') {
-    return notice(status, 'The check failed', job.summary ? code(job.summary) : h('p', {}, 'The worker sent no summary.'));
+    return notice(status, 'The check failed', detailsOf(job) ? code(detailsOf(job)) : h('p', {}, 'The worker sent no summary.'));
   }
   if (status === 'skipped') {
     return notice(status, 'Skipped because a dependency did not pass');
   }
   if (job.last_error && (status === 'dead' || status === 'retrying')) {
-    return errorNotice(status, status === 'dead' ? 'The job is dead and will not be retried' : 'The last attempt failed', job.last_error);
+    return errorNotice(
+      status,
+      status === 'dead' ? 'The job is dead and will not be retried automatically' : 'The last attempt failed',
+      job.last_error,
+    );
   }
   return undefined;
 }
@@ -97,7 +106,7 @@ function outcomeNotice(job) {
  * @param {string} title
  * @param {NonNullable<Job['last_error']>} error
  */
-const errorNotice = (kind, title, { reason, message }) => notice(kind, title, code([reason, message].filter(Boolean).join(': ')));
+const errorNotice = (kind, title, error) => notice(kind, title, code(errorText(error)));
 
 /**
  * @param {Job} job
@@ -105,7 +114,7 @@ const errorNotice = (kind, title, { reason, message }) => notice(kind, title, co
  */
 function logCard(job, shown) {
   if (shown === 0) {
-    const needsWorker = job.state === 'queued' && !job.waiting_for;
+    const needsWorker = job.state === 'queued' && !job.waiting_for && !job.dead_letter_of;
     return card('Log', emptyState('No worker has claimed this job.', needsWorker ? workerCommand(job.queue, job) : undefined));
   }
   const latest = Array.from({ length: Math.min(job.attempts, ATTEMPT_TABS_MAX) }, (_, i) => job.attempts - i);
@@ -113,6 +122,12 @@ function logCard(job, shown) {
     .sort((a, b) => a - b)
     .map((number) => ({ text: `Attempt ${number}`, href: `${jobAddress(job.job_id)}?attempt=${number}`, current: number === shown }));
   return card('Log', logViewer(job, shown), views.length > 1 && tabs('Attempt', views));
+}
+
+/** The failure box already shows the tests of a failed job, so that result is collapsed. @param {Job} job */
+function resultCard({ result, outcome }) {
+  const isCollapsed = outcome === 'failed' && result && 'tests' in result;
+  return result && card('Result', isCollapsed ? keep('result', () => h('details', {}, h('summary', {}, 'Show JSON'), code(result))) : code(result));
 }
 
 /** @param {Job} job */
@@ -123,9 +138,9 @@ function details(job) {
   const other = (id) => id && h('a', { href: jobAddress(id) }, mono(id));
   return facts({
     ID: mono(job.job_id),
-    Summary: job.outcome === 'passed' && job.summary,
+    Summary: job.outcome === 'passed' && headlineOf(job),
     Progress: job.progress !== undefined && `${job.progress} %`,
-    Message: job.status_message,
+    Message: stripAnsi(job.status_message ?? ''),
     'Waiting for': job.waiting_for && (WAITING_FOR[job.waiting_for] ?? job.waiting_for),
     Worker: job.claimed_by,
     Attempts: `${job.attempts_used ?? job.attempts} of ${job.max_attempts}`,

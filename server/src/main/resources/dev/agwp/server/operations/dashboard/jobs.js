@@ -11,7 +11,7 @@ import { formatSearch } from './job-filters.js';
 import { JobFinder } from './job-finder.js';
 import { describe, gatedCommit, onlyMatch, queryOf, requestsOf } from './job-query.js';
 import { searchBox } from './job-search.js';
-import { detailsOf, jobLink, jobsAddress, nameOf, runTime } from './job-text.js';
+import { jobLink, jobsAddress, listLine, nameOf, runTime } from './job-text.js';
 import { jobsActions } from './operate.js';
 import { remember } from './page-state.js';
 import { statusBadge, statusOf } from './status.js';
@@ -205,7 +205,7 @@ function jobTable(listing, { jobs, isComplete }, idleActions) {
 
 /** @param {Job} job */
 const cells = (job) => [
-  [jobLink(job), h('span', { class: 'muted' }, ' ', detailsOf(job).slice(0, 200).split('\n')[0])],
+  [jobLink(job), h('span', { class: 'muted' }, ' ', listLine(job))],
   statusBadge(statusOf(job)),
   link(job.queue, 'queues', job.queue),
   job.labels

@@ -35,7 +35,7 @@ export async function overviewPage(_, { name = '' }) {
     return { title: 'Overview', content: card('Queues', emptyState('There are no queues yet. The first job creates one:', suggestion)) };
   }
   const matching = queues.filter(({ queue }) => queue.toLowerCase().includes(name.toLowerCase()));
-  const [problems, runs, rows] = await Promise.all([problemsCard(queues, workers), recentGates(RUNS_MAX), queueRows(matching, workers)]);
+  const [problems, runs, rows] = await Promise.all([problemsCard(queues, workers), recentGates(RUNS_MAX), queueRows(matching, workers, queues)]);
   const columns = ['Queue', 'Status', ...QUEUE_COUNTS.map(([status]) => numeric(STATUS_LABELS[status])), numeric('Workers'), numeric('Last hour')];
   const hidden = matching.length - rows.length;
   return {
@@ -58,8 +58,9 @@ export async function overviewPage(_, { name = '' }) {
 /**
  * @param {Queue[]} queues
  * @param {Worker[]} workers
+ * @param {Queue[]} allQueues including those that the filter hides
  */
-async function queueRows(queues, workers) {
+async function queueRows(queues, workers, allQueues) {
   /** @param {Queue} queue */
   const urgency = ({ depth }) => Number(depth.failed + depth.dead + depth.queued + depth.claimed > 0);
   const shown = queues.length > QUEUES_MAX ? [...queues].sort((a, b) => urgency(b) - urgency(a)).slice(0, QUEUES_MAX) : queues;
@@ -69,7 +70,7 @@ async function queueRows(queues, workers) {
   );
   return shown.map((queue, i) => [
     h('a', { href: `#/queues/${encodeURIComponent(queue.queue)}`, class: 'name' }, queue.queue),
-    conditionBadge(conditionOf(queue, workers)),
+    conditionBadge(conditionOf(queue, workers, allQueues)),
     ...QUEUE_COUNTS.map(([status, key]) =>
       queue.depth[key]
         ? h('a', { class: `count ${status}`, href: jobsAddress({ queue: queue.queue, ...filterOf(status) }) }, queue.depth[key].toLocaleString())

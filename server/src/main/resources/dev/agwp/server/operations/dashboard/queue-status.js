@@ -18,6 +18,14 @@ export const isAlive = ({ claims, last_seen_at }) => claims > 0 || now() - Date.
 export const workersOf = ({ queue }, workers) => workers.filter((worker) => worker.queues.includes(queue) && isAlive(worker));
 
 /**
+ * Returns the names of the queues that copy their dead jobs to this queue.
+ *
+ * @param {Queue} queue
+ * @param {Queue[]} queues
+ */
+export const deadLetterSources = ({ queue }, queues) => queues.filter((each) => each.dead_letter_queue === queue).map((each) => each.queue);
+
+/**
  * Returns how many seconds the oldest job has waited, ignoring jobs that wait for a limit of their key. A server without `demand` cannot do that.
  *
  * @param {Queue} queue
@@ -27,17 +35,18 @@ export const readyAge = (queue) => (queue.demand === undefined ? queue.oldest_cl
 /**
  * @param {Queue} queue
  * @param {Worker[]} workers
+ * @param {Queue[]} queues all queues, whose settings name the dead-letter queues
  */
-export function conditionOf(queue, workers) {
+export function conditionOf(queue, workers, queues) {
   const age = readyAge(queue);
   if (queue.paused) {
     return 'Paused';
   }
   if (age >= NO_WORKER_SECONDS && !workersOf(queue, workers).length) {
-    return 'No worker';
+    return deadLetterSources(queue, queues).length ? 'Dead letters' : 'No worker';
   }
   return age > BEHIND_SECONDS ? 'Behind' : 'Active';
 }
 
 /** @param {ReturnType<typeof conditionOf>} condition */
-export const conditionBadge = (condition) => badge(condition, condition === 'Active' ? 'neutral' : 'warning');
+export const conditionBadge = (condition) => badge(condition, ['Active', 'Dead letters'].includes(condition) ? 'neutral' : 'warning');

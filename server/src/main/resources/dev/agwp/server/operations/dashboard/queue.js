@@ -7,7 +7,7 @@ import { KEY_RATE, LIMITS, RETRIES, destructiveActions, jobsActions, pauseAction
 import { QUEUE_COUNTS } from './overview.js';
 import { queueCharts } from './queue-charts.js';
 import { PERIODS, histories } from './queue-history.js';
-import { conditionBadge, conditionOf } from './queue-status.js';
+import { conditionBadge, conditionOf, deadLetterSources, workersOf } from './queue-status.js';
 import { filterOf, statusBadge } from './status.js';
 import { card, emptyState, tabs } from './widgets.js';
 import { suggestWorker } from './worker-command.js';
@@ -41,7 +41,13 @@ export async function queuePage(name, { period: chosen = 'hour' }) {
     Fair: queue.fair && 'Concurrency keys take turns',
     ...Object.fromEntries(Object.entries({ ...LIMITS, ...KEY_RATE, ...RETRIES }).map(([field, label]) => [label, queue[field]])),
   });
-  const noWorker = !workers.length && emptyState('No worker polls this queue. Start one:', await suggestWorker(name));
+  /** @type {Queue[]} */
+  const queues = workersOf(queue, workers).length ? [] : await all('/v1/queues', 'queues');
+  const sources = deadLetterSources(queue, queues).join(', ');
+  const advice = sources
+    ? `This queue keeps copies of the dead jobs of ${sources}, and needs no worker. To process them:`
+    : 'No worker polls this queue. Start one:';
+  const noWorker = !workers.length && emptyState(advice, await suggestWorker(name));
   const danger = card('Destructive actions', [
     h('p', { class: 'muted' }, 'These actions discard work or delete data. Each one asks for confirmation.'),
     h('div', { class: 'actions' }, destructiveActions(queue)),
@@ -50,7 +56,7 @@ export async function queuePage(name, { period: chosen = 'hour' }) {
   return {
     title: name,
     parent: link('Queues', 'queues'),
-    status: conditionBadge(conditionOf(queue, workers)),
+    status: conditionBadge(conditionOf(queue, workers, queues)),
     actions: [enqueueAction([name]), pauseAction(queue)],
     content: [
       tiles(queue),

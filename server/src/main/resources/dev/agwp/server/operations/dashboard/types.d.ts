@@ -62,6 +62,12 @@ export interface Job {
   waiting_for?: string;
 }
 
+export interface Tests {
+  total: number;
+  failed: number;
+  failures?: { name: string; message: string }[];
+}
+
 export interface Step {
   name: string;
   revision: number;
@@ -124,6 +130,7 @@ export interface Queue {
   oldest_claimable_age_seconds?: number;
   oldest_ready_age_seconds?: number;
   demand?: number;
+  dead_letter_queue?: string;
 }
 
 export interface Worker {

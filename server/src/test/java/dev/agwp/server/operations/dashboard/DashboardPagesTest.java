@@ -2,7 +2,9 @@ package dev.agwp.server.operations.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.Webhooks;
 import dev.agwp.testing.CiTier;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,25 +14,33 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every page with realistic data. With {@code -DupdateDocs=true}, it saves screenshots in target/screenshots and updates the README's. */
+/** Every page with real results. With {@code -DupdateDocs=true}, it saves screenshots in target/screenshots and updates the README's. */
 @CiTier
+@EnabledIfSystemProperty(named = DemoShop.WORKER_JAR, matches = ".+", disabledReason = "needs ag-worker, which is built later; run .ci/demo")
 final class DashboardPagesTest {
   private static Browser browser;
   private static TestDatabase database;
+  private static DemoShop shop;
   private static DemoData demo;
 
   @BeforeAll
-  static void serve() {
+  static void serve(@TempDir Path directory) throws IOException {
     browser = Browser.open();
     database = TestDatabase.sqlite();
-    demo = new DemoData(database);
+    Api api = database.serve(Webhooks.LOOPBACK);
+    shop = new DemoShop(directory, database, api);
+    demo = new DemoData(database, api, shop);
     browser.open(demo.api.base().resolve("/ui"));
   }
 
   @AfterAll
   static void stop() {
+    if (shop != null) {
+      shop.close();
+    }
     if (browser != null) {
       browser.close();
       database.close();
@@ -39,12 +49,13 @@ final class DashboardPagesTest {
 
   @Test
   void every_page_is_accessible_and_fits_its_window() throws IOException {
-    Map<String, String> pages = new TreeMap<>(Map.of("overview", "queues", "queue", "queues/image-scan", "queue-week", "queues/ci?period=week",
+    Map<String, String> pages = new TreeMap<>(Map.of("overview", "queues", "queue", "queues/image-scan", "queue-week", "queues/docs?period=week",
         "gate-failed", "gates/" + demo.failedCommit, "gate-passed", "gates/" + demo.passedCommit, "job-failed", "jobs/" + demo.failedCheck,
         "job-dead", "jobs/" + demo.deadJob, "job-contested", "jobs/" + demo.contestedJob, "leases", "leases?repo=acme/shop"));
     for (String page : new String[] {"gates", "jobs", "workers", "schedules", "webhooks", "audit"}) {
       pages.put(page, page);
     }
+    pages.put("job-command", "jobs/" + demo.failedCommand);
     boolean updatesDocs = Boolean.getBoolean("updateDocs");
     SoftAssertions softly = new SoftAssertions();
     for (Map.Entry<String, String> page : pages.entrySet()) {
@@ -58,7 +69,7 @@ final class DashboardPagesTest {
     assertThat(browser.complaints()).isEmpty();
     if (updatesDocs) {
       browser.page("gates/" + demo.failedCommit);
-      browser.awaitText("Received: 109.00");
+      browser.awaitText("109 !== 107.1");
       browser.screenshot(Path.of("docs/dashboard.png"), 1080);
     }
   }
@@ -68,24 +79,48 @@ final class DashboardPagesTest {
     browser.page("queues");
     assertThat(browser.text(".problems"))
         .contains("No worker", "14 jobs waiting in deploy", "Webhook chat failed", "1 failed check in ci", "3 dead jobs in image-scan");
-    assertThat(browser.text()).containsPattern("ci\\s+Active\\s+26 1 0 0 0 3");
+    assertThat(browser.text()).containsPattern("ci\\s+Active\\s+16 1 0 0 0 2");
 
     browser.click("1 failed check in ci");
     browser.click("unit");
 
-    browser.awaitText("Received: 109.00");
-    assertThat(browser.text()).contains("The check failed", "1 of 412 tests failed", "Depends on 1 job, of which 1 passed. Required by 1 job.");
+    browser.awaitText("109 !== 107.1");
+    assertThat(browser.text()).contains("The check failed", "1 of 121 tests failed", "Depends on 1 job, of which 1 passed. Required by 1 job.");
+  }
+
+  @Test
+  void check_with_a_report_shows_its_failed_test() {
+    browser.page("jobs?queue=ci&state=succeeded&outcome=failed");
+    assertThat(browser.text("tbody")).containsPattern("1 of 121 tests failed: \\S*applies the discount before tax");
+
+    browser.page("jobs/" + demo.failedCheck);
+
+    assertThat(browser.text(".notice pre")).startsWith("1 of 121 tests failed").containsOnlyOnce("applies the discount before tax")
+        .contains("107.1").doesNotContain("cart case", "\033");
+  }
+
+  @Test
+  void plain_command_shows_the_end_of_its_output_without_colour_codes() {
+    assertThat(demo.api.job(demo.failedCommand).get("summary").asText()).contains("\033[32m", "cart case 100");
+    browser.page("jobs?queue=nightly");
+    assertThat(browser.text("tbody")).contains("suite: cart · AssertionError", "suite: cart, report: true · exit_status_2: ")
+        .doesNotContain("cart case", "\033");
+
+    browser.page("jobs/" + demo.failedCommand);
+    assertThat(browser.text(".notice pre")).contains("applies the discount before tax", "109 !== 107.1").doesNotContain("cart case", "\033");
+    browser.page("jobs/" + demo.crashedCommand);
+    assertThat(browser.text(".notice pre")).startsWith("exit_status_2:").contains("coverage.txt").doesNotContain("cart case", "\033");
   }
 
   @Test
   void gate_page_shows_the_decision_the_failing_log_and_the_attestations(@TempDir Path directory) throws IOException {
-    assertThat(browser.page("gates/" + demo.passedCommit)).contains("This commit may ship", "7 of 7 checks passed.").doesNotContain("Rerun");
+    assertThat(browser.page("gates/" + demo.passedCommit)).contains("This commit may ship", "6 of 6 checks passed").doesNotContain("Rerun");
     browser.page("gates");
     browser.click(demo.failedCommit.substring(0, 12));
 
-    assertThat(browser.text()).contains("This commit must not ship", "Failed: unit. Skipped: package. 5 of 7 checks passed.", "1 min 34 s");
-    browser.awaitText("Received: 109.00");
-    assertThat(browser.count(".graph a")).isEqualTo(7);
+    assertThat(browser.text()).contains("This commit must not ship", "Failed: unit. Skipped: package. 4 of 6 checks passed");
+    browser.awaitText("109 !== 107.1");
+    assertThat(browser.count(".graph a")).isEqualTo(6);
     assertThat(browser.count(".graph path")).isEqualTo(6);
     browser.page("jobs/" + demo.failedCheck);
     assertThat(browser.download("Download attestation", directory.resolve("unit.json")))
