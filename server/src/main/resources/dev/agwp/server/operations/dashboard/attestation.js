@@ -42,8 +42,8 @@ export async function attestation(job) {
   ];
 }
 
-/** Explains "Not verified" for a job or a gate's check, with the commands that get a rerun verified. */
-export function notVerifiedHelp({ claimed_by }) {
+/** Explains "Not verified", with the commands that get a rerun verified. */
+function notVerifiedHelp({ claimed_by }) {
   const principal = /^([\w.:@/-]+)\|/.exec(claimed_by ?? '')?.[1] ?? 'PRINCIPAL';
   return [
     h(

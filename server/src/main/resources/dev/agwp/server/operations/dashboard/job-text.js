@@ -93,6 +93,9 @@ export function detailsOf(job) {
   return tests ? testsText(tests) : endOf(job.summary ?? '');
 }
 
+/** Whether `detailsOf` is the end of a longer output. @param {Job} job */
+export const isEndOfOutput = (job) => /^…$/m.test(detailsOf(job));
+
 /** Returns the line of `detailsOf` that matters most. @param {Job} job */
 export const headlineOf = (job) => shorten(headline(job).trim(), HEADLINE_CHARS_MAX);
 

@@ -2,6 +2,7 @@
 import { stripAnsi } from './ansi.js';
 import { get } from './api.js';
 import { artifactsCard } from './artifacts.js';
+import { button } from './ask.js';
 import { attemptsTable } from './attempts.js';
 import { attestation, attestationDownload } from './attestation.js';
 import { dependenciesCard } from './dependencies.js';
@@ -10,9 +11,9 @@ import { gateLink } from './gates.js';
 import { jobActions } from './job-actions.js';
 import { jobEvents } from './job-events.js';
 import { historyTable, staleWorkerNotices } from './job-history.js';
-import { detailsOf, errorText, headlineOf, jobAddress, jobPath, jobsAddress, nameOf, runTime } from './job-text.js';
+import { detailsOf, errorText, headlineOf, isEndOfOutput, jobAddress, jobPath, jobsAddress, nameOf, runTime } from './job-text.js';
 import { logViewer } from './log-viewer.js';
-import { keep } from './page-state.js';
+import { keep, remember } from './page-state.js';
 import { rerunsNotice } from './reruns.js';
 import { statusBadge, statusOf } from './status.js';
 import { stepCards } from './steps.js';
@@ -121,7 +122,15 @@ function logCard(job, shown) {
   const views = [...new Set([...latest, shown])]
     .sort((a, b) => a - b)
     .map((number) => ({ text: `Attempt ${number}`, href: `${jobAddress(job.job_id)}?attempt=${number}`, current: number === shown }));
-  return card('Log', logViewer(job, shown), views.length > 1 && tabs('Attempt', views));
+  // The failure box has the end of the output, so the log starts closed. A log that was open while the job ran stays open.
+  const isInBox = shown === job.attempts && ['failed', 'dead', 'retrying'].includes(statusOf(job)) && isEndOfOutput(job);
+  const view = remember(`log of ${job.job_id}`, () => ({ isOpen: !isInBox }));
+  const open = async () => {
+    view.isOpen = true;
+    dispatchEvent(new Event('agwp-changed'));
+  };
+  const log = view.isOpen || !isInBox ? logViewer(job, shown) : h('p', {}, button('Show the whole log', open));
+  return card('Log', log, views.length > 1 && tabs('Attempt', views));
 }
 
 /** The failure box already shows the tests of a failed job, so that result is collapsed. @param {Job} job */

@@ -56,6 +56,7 @@ final class DashboardPagesTest {
       pages.put(page, page);
     }
     pages.put("job-command", "jobs/" + demo.failedCommand);
+    pages.put("jobs-failed", "jobs?outcome=failed&state=succeeded");
     boolean updatesDocs = Boolean.getBoolean("updateDocs");
     SoftAssertions softly = new SoftAssertions();
     for (Map.Entry<String, String> page : pages.entrySet()) {
@@ -103,11 +104,15 @@ final class DashboardPagesTest {
   void plain_command_shows_the_end_of_its_output_without_colour_codes() {
     assertThat(demo.api.job(demo.failedCommand).get("summary").asText()).contains("\033[32m", "cart case 100");
     browser.page("jobs?queue=nightly");
-    assertThat(browser.text("tbody")).contains("suite: cart · AssertionError", "suite: cart, report: true · exit_status_2: ")
+    assertThat(browser.text("tbody")).contains("suite: cart · [AssertionError", "suite: cart, report: true · exit_status_2: ")
         .doesNotContain("cart case", "\033");
 
     browser.page("jobs/" + demo.failedCommand);
     assertThat(browser.text(".notice pre")).contains("applies the discount before tax", "109 !== 107.1").doesNotContain("cart case", "\033");
+    assertThat(browser.text()).containsOnlyOnce("109 !== 107.1");
+    assertThat(browser.script("const box = document.querySelector('.notice pre'); return box.scrollHeight - box.clientHeight")).isEqualTo(0L);
+    browser.click("Show the whole log");
+    browser.awaitText("Download log");
     browser.page("jobs/" + demo.crashedCommand);
     assertThat(browser.text(".notice pre")).startsWith("exit_status_2:").contains("coverage.txt").doesNotContain("cart case", "\033");
   }

@@ -37,7 +37,7 @@ final class DemoShop implements AutoCloseable {
       const { describe, it } = require('node:test');
       const { total } = require('../src/total.js');
 
-      Error.stackTraceLimit = 1;
+      Error.stackTraceLimit = 0;
       describe('cart', () => {
         for (let items = 1; items <= 120; items++) {
           it(`cart case ${items}`, () => assert.equal(total(Array(items).fill(100), 0), items * 119));

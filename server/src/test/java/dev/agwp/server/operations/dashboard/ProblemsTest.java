@@ -111,7 +111,8 @@ final class ProblemsTest {
   void result_with_other_tests_falls_back_to_the_summary() {
     String job = api.aClaimedJob("w", "\"payload\": {\"path\": \"a.md\", \"rules\": [1, 2]}");
     api.post("/v1/jobs/" + job + "/complete", """
-        {"worker": "w", "outcome": "failed", "summary": "start\\n10 %\\r\\u001b[31m2 failed\\u001b[0m\\r\\ndone\\n", "result": {"tests": "many"}}""").ok();
+        {"worker": "w", "outcome": "failed", "summary": "start\\n10 %\\r\\u001b[31m2 failed\\u001b[0m\\r\\ndone\\n",
+         "result": {"tests": "many"}}""").ok();
 
     open("jobs");
 
