@@ -475,12 +475,13 @@
                     <include>dev/agwp/server/cli/OwnServer.class</include>
                     <include>dev/agwp/server/cli/Suggestions.class</include>
                     <include>dev/agwp/server/cli/ProgressLine.class</include>
-                    <include>dev/agwp/server/cli/Table.class</include>
+                    <include>dev/agwp/server/cli/Table*.class</include>
                     <include>dev/agwp/server/cli/TextFile.class</include>
                     <include>dev/agwp/server/cli/Version.class</include>
                     <include>dev/agwp/server/cli/YamlDocument*.class</include>
                     <include>dev/agwp/server/http/PemFiles.class</include>
                     <include>dev/agwp/spec/check/*.class</include>
+                    <include>dev/agwp/spec/diff/gate/Terminal.class</include>
                     <include>dev/agwp/spec/Contract*.class</include>
                     <include>dev/agwp/spec/Trees*.class</include>
                     <include>dev/agwp/spec/openapi.*</include>

@@ -133,6 +133,8 @@ public final class AgwpServer implements RunningServer {
     CutLog cutLog = new CutLog(database, options.retention(), options.audit().key(), options.audit().otherKeys(), archive);
     CheckpointFiles checkpoints = options.audit().folder() == null ? null
         : new CheckpointFiles(database, options.audit().key(), options.audit().folder());
+    gauge(metrics, "agwp.retention.configured", "1 if this server has a default retention period for finished jobs",
+        () -> options.retention().deletesJobs() ? 1 : 0);
     EndedCounts endedCounts = new EndedCounts(database);
     ReadQueues readQueues = new ReadQueues(database);
     WorkerContacts workerContacts = new WorkerContacts(System::nanoTime);

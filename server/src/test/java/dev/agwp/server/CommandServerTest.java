@@ -34,7 +34,7 @@ final class CommandServerTest {
 
     Ran cancelled = on(database, "jobs", "cancel", "--queue", "q", "--yes");
 
-    assertThat(cancelled.out()).as(cancelled.err()).isEqualTo("Done: 1 of 1.\n");
+    assertThat(cancelled.out()).as(cancelled.err()).isEqualTo("Changed 1 of 1 job.\n");
     assertThat(database.rows("select job_id, state from job")).containsExactly(job + "|cancelled");
     assertThat(on(database, "audit", "list", "job_cancelled").out()).containsPattern("job_cancelled +" + who + " +q " + job);
   }
@@ -82,7 +82,7 @@ final class CommandServerTest {
           + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload) "
           + "select 'j' || n, 'q', 'queued', true, 0, n, 5, n, n, '{}' from numbers");
       Process cancel = new AgwpCommand(folder).command("jobs", "cancel", "--queue", "q", "--yes", "--db", database.url()).start();
-      assertThat(cancel.errorReader().lines().anyMatch(line -> line.startsWith("Ctrl-C ends it"))).isTrue();
+      assertThat(cancel.errorReader().lines().anyMatch(line -> line.startsWith("Ctrl-C stops"))).isTrue();
 
       cancel.toHandle().destroy();
       cancel.waitFor();

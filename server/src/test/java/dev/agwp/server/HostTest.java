@@ -57,7 +57,7 @@ final class HostTest {
       ProcessBuilder command = new AgwpCommand(folder).command("jobs", "enqueue", "--db", database.url(), "q", "@args");
       command.environment().put("LC_ALL", "C");
 
-      assertThat(Command.run(command).output()).contains("An argument holds characters");
+      assertThat(Command.run(command).output()).contains("An argument contains characters");
       assertThat(database.rows("select payload from job")).isEmpty();
     }
   }
@@ -68,7 +68,7 @@ final class HostTest {
     command.command(new ArrayList<>(command.command())).command()
         .addAll(0, List.of("sh", "-c", "d=$(printf 'caf\\303\\251'); mkdir $d; (cd $d; LC_ALL=C \"$@\"); rmdir $d", "sh"));
 
-    assertThat(Command.run(command).output()).contains("the working folder or AGWP_DB holds characters", "LC_ALL=C.UTF-8");
+    assertThat(Command.run(command).output()).contains("the working directory or AGWP_DB contains characters", "LC_ALL=C.UTF-8");
   }
 
   @Test

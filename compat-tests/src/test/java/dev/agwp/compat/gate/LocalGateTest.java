@@ -77,7 +77,7 @@ final class LocalGateTest {
 
     String gate = site.expect(2, "agwp gate --local --sandbox bubblewrap");
 
-    String logCommand = Pattern.compile("all of it: (.*)\\):").matcher(gate).results().findFirst().orElseThrow().group(1);
+    String logCommand = Pattern.compile("full log: (.*)\\):").matcher(gate).results().findFirst().orElseThrow().group(1);
     assertThat(site.shell(logCommand)).contains("does not offer the secret PRIVATE");
   }
 

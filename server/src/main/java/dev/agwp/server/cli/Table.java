@@ -1,22 +1,45 @@
 package dev.agwp.server.cli;
 
+import dev.agwp.spec.diff.gate.Terminal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Model.CommandSpec;
 
-/** Columns for people. Nothing is cut: somebody will copy it. */
+/**
+ * Columns for people. If the table is wider than the terminal, IDs are shortened, and then the calls of {@link #truncate}, {@link #hide} and
+ * {@link #wrapLastColumn} apply in their order until it fits. Other columns are never cut, because people copy their values into commands.
+ */
 public final class Table {
+  public static final int SHORT_ID_LENGTH = 8;
+  public static final String ELLIPSIS = "...";
+
+  private static final String EMPTY = "-";
+  private static final int UUID_LENGTH = 36;
+  private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{4}(\\p{XDigit}{8})");
+  /** Sequences that set a colour or erase a line, which compilers print together. */
+  private static final Pattern COLOUR_CODE = Pattern.compile("\u001b\\[[0-9;:]*[mK]");
   private static final Map<String, String> COLOURS = Map.of("dead", "red", "fault", "red", "warning", "yellow", "paused", "yellow",
-      "claimed", "cyan", "succeeded", "green", "passed", "green", "failed", "red", "ok", "green");
+      "claimed", "cyan", "succeeded", "green", "passed", "green", "failed", "red", "ok", "green", "failing", "red");
   private static final int SMALL = 100;
   private static final int HOURS_OF_DAYS = 48;
 
   private final List<List<String>> rows = new ArrayList<>();
+  private final List<TableLayout.Step> steps = new ArrayList<>();
+  private final Set<Integer> idColumns = new HashSet<>();
+  private final Set<Integer> optionalColumns = new HashSet<>();
+  private final Set<Integer> rowsThatKeepTheirEnd = new HashSet<>();
+  private boolean wraps;
 
   public Table(String... head) {
     row(head);
@@ -24,12 +47,59 @@ public final class Table {
 
   /** @param cells as many as there are columns; null or empty for what there is not */
   public void row(String... cells) {
-    rows.add(Stream.of(cells).map(cell -> cell == null || cell.isEmpty() ? "-" : printable(cell)).toList());
+    rows.add(Stream.of(cells).map(cell -> cell == null || cell.isEmpty() ? EMPTY : printable(cell)).toList());
+  }
+
+  /** Truncates the last cell of the latest row at its start, as suits a program's output. */
+  public void keepEndOfLastCell() {
+    rowsThatKeepTheirEnd.add(rows.size() - 1);
+  }
+
+  /** Lets a terminal show only the end of the job IDs in a column. A pipe always gets full IDs. */
+  public Table shortenIds(String heading) {
+    idColumns.add(column(heading));
+    return this;
+  }
+
+  /** Omits a column, at any width, if no row has a value for it. */
+  public Table omitIfEmpty(String heading) {
+    optionalColumns.add(column(heading));
+    return this;
+  }
+
+  public Table truncate(String heading, int minWidth) {
+    steps.add(new TableLayout.Step(column(heading), minWidth));
+    return this;
+  }
+
+  public Table hide(String heading) {
+    return truncate(heading, 0);
+  }
+
+  /** Continues the last column on further lines, which stay wide enough for a job ID. */
+  public Table wrapLastColumn() {
+    wraps = true;
+    steps.add(new TableLayout.Step(rows.get(0).size() - 1, UUID_LENGTH));
+    return this;
+  }
+
+  private int column(String heading) {
+    return Objects.checkIndex(rows.get(0).indexOf(heading), rows.get(0).size());
+  }
+
+  /** Truncates text to a width, with an ellipsis at the end. */
+  public static String startOf(String text, int width) {
+    return TableLayout.width(text) <= width ? text : TableLayout.start(text, width - ELLIPSIS.length()) + ELLIPSIS;
+  }
+
+  /** Truncates text to a width, with an ellipsis at the start. */
+  public static String endOf(String text, int width) {
+    return TableLayout.width(text) <= width ? text : ELLIPSIS + TableLayout.end(text, width - ELLIPSIS.length());
   }
 
   /** Jobs and workers say what they like, and none of it may steer the terminal of who reads it. */
   public static String printable(String text) {
-    return CiCommandFilter.apply(text.replaceAll("[\\p{Cc}\\p{Cf}]+", " "));
+    return CiCommandFilter.apply(COLOUR_CODE.matcher(text).replaceAll("").replaceAll("[\\p{Cc}\\p{Cf}]+", " "));
   }
 
   /** How far away a time is, in the past or to come, such as {@code 12m}. */
@@ -44,24 +114,58 @@ public final class Table {
     return time.toMinutes() < SMALL ? time.toMinutes() + "m" : time.toHours() < HOURS_OF_DAYS ? time.toHours() + "h" : time.toDays() + "d";
   }
 
-  /** Without an end of the last line. */
+  /** Formats the table for standard output, without a final line separator. */
   public String text(Ansi ansi) {
-    int[] widths = new int[rows.get(0).size()];
-    rows.forEach(row -> {
-      for (int i = 0; i < widths.length; i++) {
-        widths[i] = Math.max(widths[i], row.get(i).length());
-      }
-    });
-    return rows.stream().map(row -> line(row, widths, ansi)).collect(Collectors.joining(System.lineSeparator()));
+    CommandSpec detectsWidth = CommandSpec.create();
+    detectsWidth.usageMessage().autoWidth(true);
+    return text(ansi, Terminal.width(detectsWidth), Terminal.isTerminal());
   }
 
-  private static String line(List<String> row, int[] widths, Ansi ansi) {
+  String text(Ansi ansi, int available, boolean isTerminal) {
+    List<List<String>> shown = isTerminal && TableLayout.total(naturalWidths(rows)) > available ? withShortIds() : rows;
+    // Scripts read IDs from the first column of a pipe.
+    List<TableLayout.Step> allowed = steps.stream().filter(step -> isTerminal || step.column() > 0).toList();
+    // Empty columns are the least important.
+    Stream<TableLayout.Step> emptyColumns = allowed.stream().filter(step -> step.width() == 0 && isEmpty(step.column()));
+    int[] widths = TableLayout.fit(naturalWidths(shown), Stream.concat(emptyColumns, allowed.stream()).toList(), available);
+    return IntStream.range(0, shown.size()).mapToObj(row -> lines(shown.get(row), widths, rowsThatKeepTheirEnd.contains(row), ansi))
+        .collect(Collectors.joining(System.lineSeparator()));
+  }
+
+  private int[] naturalWidths(List<List<String>> shown) {
+    int[] widths = TableLayout.naturalWidths(shown);
+    optionalColumns.stream().filter(this::isEmpty).forEach(column -> widths[column] = 0);
+    return widths;
+  }
+
+  private boolean isEmpty(int column) {
+    return rows.stream().skip(1).allMatch(row -> row.get(column).equals(EMPTY));
+  }
+
+  private List<List<String>> withShortIds() {
+    return rows.stream().map(row -> IntStream.range(0, row.size())
+        .mapToObj(column -> idColumns.contains(column) ? UUID.matcher(row.get(column)).replaceAll("$1") : row.get(column)).toList()).toList();
+  }
+
+  private String lines(List<String> row, int[] widths, boolean keepsEnd, Ansi ansi) {
     StringBuilder line = new StringBuilder();
-    for (int i = 0; i < widths.length; i++) {
-      String cell = row.get(i);
-      String colour = COLOURS.get(cell);
-      line.append(colour == null ? cell : ansi.string("@|" + colour + " " + cell + "|@")).append(" ".repeat(widths[i] - cell.length() + 2));
+    int last = widths.length - 1;
+    for (int i = 0; i <= last; i++) {
+      if (i == last && wraps) {
+        String newLine = System.lineSeparator() + " ".repeat(TableLayout.total(widths) - widths[last]);
+        // A continuation can start with text that a CI runner would read as a command.
+        line.append(TableLayout.wrap(row.get(i), widths[i]).stream().map(part -> coloured(CiCommandFilter.apply(part), ansi))
+            .collect(Collectors.joining(newLine)));
+      } else if (widths[i] > 0) {
+        String cell = i == last && keepsEnd ? endOf(row.get(i), widths[i]) : startOf(row.get(i), widths[i]);
+        line.append(coloured(cell, ansi)).append(" ".repeat(widths[i] - TableLayout.width(cell) + TableLayout.GAP));
+      }
     }
     return line.toString().stripTrailing();
+  }
+
+  private static String coloured(String cell, Ansi ansi) {
+    String colour = COLOURS.get(cell);
+    return colour == null ? cell : ansi.string("@|" + colour + " " + cell + "|@");
   }
 }

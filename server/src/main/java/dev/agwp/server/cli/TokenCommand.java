@@ -131,6 +131,7 @@ public final class TokenCommand implements Runnable {
     public Integer call() {
       return onTokens(tokens -> {
         Table table = new Table("ID", "PRINCIPAL", "SCOPES", "QUEUES", "CREATED", "EXPIRES", "REVOKED", "LAST USED");
+        table.hide("CREATED").truncate("QUEUES", 16).truncate("SCOPES", 16).hide("LAST USED").hide("EXPIRES").hide("QUEUES");
         tokens.list().forEach(token -> table.row(token.id(), token.principal(), token.scopes().replace(' ', ','), token.queues().replace(' ', ','),
             time(token.createdAt()), time(token.expiresAt()), time(token.revokedAt()), time(token.lastUsedAt())));
         print(table.text(Ansi.OFF));

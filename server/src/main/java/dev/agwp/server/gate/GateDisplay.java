@@ -54,7 +54,7 @@ public final class GateDisplay {
       String log = result.logTails().get(check.name());
       if (log != null) {
         out.println();
-        out.println("End of the log of " + check.name() + " (all of it: " + result.logCommand() + " " + check.jobId() + "):");
+        out.println("End of the log of " + check.name() + " (full log: " + result.logCommand() + " " + check.jobId() + "):");
         log.lines().forEach(line -> out.println(CiCommandFilter.apply("  | " + line)));
       }
       if (!result.failedTestLines(check).isEmpty()) {

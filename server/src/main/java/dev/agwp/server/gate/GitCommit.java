@@ -1,7 +1,9 @@
 package dev.agwp.server.gate;
 
 import dev.agwp.server.cli.InvalidInputException;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** A commit, identified by its full SHA-1 or SHA-256 in lower case. */
@@ -33,7 +35,19 @@ public record GitCommit(String id) {
 
   private static String revParse(String revision) {
     Git.Result found = Git.run("rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}");
+    if (!found.succeeded() && revision.matches("\\p{XDigit}{4,}")) {
+      rejectIfAmbiguous(revision);
+    }
     return found.value().filter(FULL_ID.asMatchPredicate()).orElseThrow(() -> new InvalidInputException("Cannot resolve the commit " + revision + ": "
         + found.errors().lines().findFirst().orElse("the repository has no such commit") + ". A full commit ID needs no repository."));
+  }
+
+  private static void rejectIfAmbiguous(String prefix) {
+    List<String> commits = Git.run("rev-parse", "--disambiguate=" + prefix).text().lines()
+        .filter(id -> Git.run("cat-file", "-t", id).value().equals(Optional.of("commit"))).toList();
+    if (commits.size() > 1) {
+      String newLine = System.lineSeparator() + "  ";
+      throw new InvalidInputException("Several commits start with " + prefix + ". Specify one of these:" + newLine + String.join(newLine, commits));
+    }
   }
 }

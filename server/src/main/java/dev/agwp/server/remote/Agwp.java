@@ -29,7 +29,7 @@ public final class Agwp {
   private static final Pattern WITH_PASSWORD = Pattern.compile("postgres(ql)?:|jdbc:(?!sqlite)\\w+:|://(?=[^/]*@)");
   /** EX_IOERR of sysexits.h: 1 would say of an audit log that it is forged. */
   private static final int OUTPUT_LOST = 74;
-  private static final String IS_UNREADABLE = " holds characters that this locale does not have; set LC_ALL=C.UTF-8.";
+  private static final String IS_UNREADABLE = " contains characters that this locale cannot represent; set LC_ALL=C.UTF-8.";
 
   private Agwp() {}
 
@@ -40,7 +40,7 @@ public final class Agwp {
   public static void runAndExit(CommandLine commandLine, String[] args) {
     if (isUnreadable(System.getProperty("user.dir") + System.getenv("AGWP_DB"))) {
       // No refusal: much works all the same.
-      commandLine.getErr().println("Files may be missed or misnamed: the working folder or AGWP_DB" + IS_UNREADABLE);
+      commandLine.getErr().println("Warning: file names may be wrong, because the working directory or AGWP_DB" + IS_UNREADABLE);
     }
     exitIfUnreadable(commandLine, List.of(args));
     IExecutionStrategy run = commandLine.getExecutionStrategy();
@@ -52,7 +52,7 @@ public final class Agwp {
     // Only println flushes by itself.
     commandLine.getOut().flush();
     if (status == 0 && System.out.checkError() && writesToAFile()) {
-      commandLine.getErr().println("Done, but the output could not be written and is lost: is its disk full?");
+      commandLine.getErr().println("The command succeeded, but its output could not be written. Check whether the disk is full.");
       status = OUTPUT_LOST;
     }
     System.exit(status);

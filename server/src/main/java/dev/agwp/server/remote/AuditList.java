@@ -25,8 +25,14 @@ public final class AuditList extends Listing {
   }
 
   @Override
+  protected String pluralNoun() {
+    return "recent audit events";
+  }
+
+  @Override
   protected Table table(List<JsonNode> events, Server server) {
-    Table table = new Table("AT", "WHAT", "WHO", "WHERE", "MORE");
+    Table table = new Table("TIME", "EVENT", "CALLER", "TARGET", "DETAILS").shortenIds("TARGET").truncate("DETAILS", 20).hide("CALLER")
+        .truncate("DETAILS", 10).hide("DETAILS");
     events.forEach(event -> table.row(AuditLog.cells(event)));
     return table;
   }

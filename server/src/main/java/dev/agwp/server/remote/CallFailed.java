@@ -50,6 +50,10 @@ public final class CallFailed extends RuntimeException {
     return status == 404;
   }
 
+  boolean isForbidden() {
+    return status == 403;
+  }
+
   boolean isConflict() {
     return status == 409;
   }

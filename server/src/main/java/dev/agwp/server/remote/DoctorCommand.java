@@ -21,7 +21,7 @@ public class DoctorCommand extends Listing {
 
   @Override
   protected Table table(List<JsonNode> findings, Server server) {
-    Table table = new Table("LEVEL", "CHECK", "FOUND");
+    Table table = new Table("LEVEL", "CHECK", "FINDING").wrapLastColumn();
     findings.forEach(finding -> table.row(finding.path("level").asText(), finding.path("check").asText(), finding.path("found").asText()));
     return table;
   }

@@ -234,7 +234,7 @@ final class GateJobs {
     if (!current.jobId().equals(finished.jobId()) || !current.hasFinishedJob()) {
       return false;
     }
-    reuse.exclude(finished.check(), "it runs again");
+    reuse.exclude(finished.check(), "a rerun was requested");
     Set<String> dependencies = finished.check().after().stream().map(name -> requireNonNull(states.get(name)).jobId()).collect(Collectors.toSet());
     if (!Server.items(current.job(), "after").map(JsonNode::asText).collect(Collectors.toSet()).equals(dependencies) || supersede.isEnabled()
         || current.job().has("sequence_key")) {

@@ -47,24 +47,24 @@ record GatePlan(GitCommit commit, List<Step> steps) {
     String name = check.name();
     Optional<GitCommit> origin = jobs.evaluation().reusedFrom(check);
     if (reruns.contains(name)) {
-      return new Step(name, "run", "it runs again; its last status is " + check.status().label());
+      return new Step(name, "run", "a rerun was requested; the last status was " + check.status().label());
     }
     if (origin.isPresent()) {
-      return new Step(name, "reuse", "it passed with the same inputs for " + origin.get().abbreviated());
+      return new Step(name, "reuse", "passed with the same inputs for " + origin.get().abbreviated());
     }
     if (check.status() == CheckStatus.SKIPPED && Collections.disjoint(check.blockers(), reruns)) {
       return new Step(name, "skip", check.details());
     }
     if (check.hasJob() && check.status() != CheckStatus.SKIPPED) {
-      return new Step(name, check.status().isFinal() ? "keep" : "join", "its status for this commit is " + check.status().label());
+      return new Step(name, check.status().isFinal() ? "keep" : "join", "the status for this commit is " + check.status().label());
     }
-    return jobs.reuse().obstacle(check.check()).or(() -> Optional.of("it was skipped before").filter(reason -> check.hasJob()))
+    return jobs.reuse().obstacle(check.check()).or(() -> Optional.of("the check was skipped before").filter(reason -> check.hasJob()))
         .map(reason -> new Step(name, "run", reason))
-        .orElseGet(() -> new Step(name, "unknown", "it depends on the artifacts of " + String.join(", ", unknownArtifacts(check.check(), jobs))));
+        .orElseGet(() -> new Step(name, "unknown", "depends on the artifacts of " + String.join(", ", unknownArtifacts(check.check(), jobs))));
   }
 
   String text(Ansi ansi) {
-    Table table = new Table("CHECK", "ACTION", "REASON");
+    Table table = new Table("CHECK", "ACTION", "REASON").wrapLastColumn();
     steps.forEach(step -> table.row(step.name(), step.action(), step.reason()));
     return table.text(ansi);
   }

@@ -50,8 +50,15 @@ final class GatesCommand {
     }
 
     @Override
+    protected String pluralNoun() {
+      return "gates";
+    }
+
+    @Override
     protected Table table(List<JsonNode> gates, Server server) {
-      Table table = new Table("GATE", "COMMIT", "DECISION", "PASSED", "AGE", "REPOSITORY", "BRANCH", "SUBJECT");
+      Table table = new Table("GATE", "COMMIT", "DECISION", "PASSED", "AGE", "REPOSITORY", "BRANCH", "SUBJECT").truncate("SUBJECT", 50)
+          .hide("GATE").truncate("SUBJECT", 30).hide("REPOSITORY").truncate("SUBJECT", 20).hide("BRANCH").hide("PASSED")
+          .truncate("SUBJECT", 10);
       gates.forEach(gate -> table.row(gate.path("gate_id").asText(), String.format("%.12s", gate.path("commit").asText()),
           gate.path("decision").asText(), gate.path("passed_count") + "/" + gate.path("check_count"),
           Table.age(Instant.parse(gate.path("created_at").asText()), server.now()), gate.path("repository").asText(), gate.path("branch").asText(),

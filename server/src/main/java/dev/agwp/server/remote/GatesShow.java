@@ -3,7 +3,6 @@ package dev.agwp.server.remote;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.cli.InvalidInputException;
 import dev.agwp.server.cli.Table;
-import dev.agwp.server.gate.GitCommit;
 import dev.agwp.spec.check.TestSummary;
 import java.time.Duration;
 import java.util.List;
@@ -39,12 +38,9 @@ final class GatesShow extends RemoteCommand {
 
   private String newestOfCommit(Server server) {
     String prefix = commitPrefix();
-    List<JsonNode> gates = server.list("/v1/gates?page_size=100&commit=" + prefix, "gates").toList();
+    List<JsonNode> gates = ShortIds.gatesOfCommit(server, prefix);
     if (gates.isEmpty()) {
       throw new CallFailed(404, "No gate was found for commit " + prefix + ".");
-    }
-    if (gates.stream().map(gate -> gate.path("commit")).distinct().count() > 1) {
-      throw new CallFailed(409, "Several commits start with " + prefix + ". Specify more digits.");
     }
     gates.stream().skip(1).forEach(older -> err().println(
         Table.printable("The commit also has the older gate " + older.path("gate_id").asText() + ": " + older.path("decision").asText() + ".")));
@@ -53,7 +49,7 @@ final class GatesShow extends RemoteCommand {
 
   private String commitPrefix() {
     try {
-      return name.matches("\\p{XDigit}{4,64}") ? name.toLowerCase(Locale.ROOT) : GitCommit.resolve(name).id();
+      return ShortIds.commitPrefix(name);
     } catch (InvalidInputException unknown) {
       throw wrong(name + " is not a gate's ID, the first 4 or more digits of a commit, or a revision of this repository");
     }
@@ -65,7 +61,7 @@ final class GatesShow extends RemoteCommand {
         out().printf("%-12s%s%n", field.replaceFirst("_.*", ""), Table.printable(gate.get(field).asText()));
       }
     }
-    Table table = new Table("CHECK", "STATUS", "TIME", "JOB", "DETAILS");
+    Table table = new Table("CHECK", "STATUS", "TIME", "JOB", "DETAILS").shortenIds("JOB").wrapLastColumn().hide("TIME");
     gate.path("checks").forEach(check -> table.row(check.path("name").asText(), check.path("status").asText(),
         check.has("duration_milliseconds") ? Table.length(Duration.ofMillis(check.get("duration_milliseconds").asLong())) : "",
         check.path("job_id").asText(), details(check)));

@@ -10,6 +10,9 @@ final class IdentifierFilter {
   @Option(names = "--name", paramLabel = "NAME", description = "Only jobs with this name, such as a check's.")
   private Optional<String> name = Optional.empty();
 
+  @Option(names = "--name-contains", paramLabel = "TEXT", description = "Only jobs whose name contains this text, in any letter case.")
+  private Optional<String> namePart = Optional.empty();
+
   @Option(names = "--unique-key", paramLabel = "KEY", description = "Only jobs with this unique key.")
   private Optional<String> uniqueKey = Optional.empty();
 
@@ -22,13 +25,14 @@ final class IdentifierFilter {
   @Option(names = "--id", paramLabel = "END", description = "Only jobs whose ID ends with this string, as the dashboard shows it.")
   private Optional<String> idSuffix = Optional.empty();
 
-  @Option(names = "--parent", paramLabel = "JOB", description = "Only the children of the job with this ID.")
+  @Option(names = "--parent", paramLabel = "JOB", description = "Only the children of this job. " + ShortIds.JOB_HELP)
   private Optional<String> parentId = Optional.empty();
 
   /** Returns query parameters that follow others. */
   String query(Server server) {
     String query = parameter("name", name) + parameter("unique_key", uniqueKey) + parameter("concurrency_key", concurrencyKey)
-        + parameter("sequence_key", sequenceKey) + parameter("id_suffix", idSuffix) + parameter("parent_id", parentId);
+        + parameter("sequence_key", sequenceKey) + parameter("id_suffix", idSuffix)
+        + parameter("name_contains", namePart) + parameter("parent_id", parentId.map(id -> ShortIds.job(server, id)));
     if (!query.isEmpty() && !server.isAtLeast(FIRST_MINOR)) {
       throw new CallFailed(404, "Filtering by name, key or ID needs a server of version 1.10.0 or later.");
     }

@@ -1,5 +1,6 @@
 package dev.agwp.server.remote;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.cli.DurationOption;
 import java.time.Duration;
@@ -7,7 +8,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Which jobs a command is about. */
 final class JobFilter {
@@ -18,8 +21,15 @@ final class JobFilter {
       description = "Only jobs in this state: queued, claimed, passed, failed, succeeded (passed or failed), dead or cancelled.")
   private String state;
 
-  @Option(names = "--label", paramLabel = "LABEL", description = "Only jobs with this label, for example commit=9f86d08. Repeatable.")
+  @Option(names = "--label", paramLabel = "LABEL", description = "Only jobs with this label, for example pr=12. Repeatable.")
   private List<String> labels = List.of();
+
+  @Option(names = "--commit", paramLabel = "COMMIT",
+      description = "Only the checks of this gated commit: at least 4 hex digits, or a revision such as HEAD.")
+  private String commit;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command;
 
   @Option(names = "--worker", paramLabel = "LABEL",
       description = "Only jobs that this worker holds, completed or left dead. The label is the part of the holder after the vertical bar.")
@@ -53,7 +63,7 @@ final class JobFilter {
   }
 
   private boolean isSearch() {
-    return isStateAnOutcome() || !labels.isEmpty() || Stream.of(worker, outcome, error, text, older, newer).anyMatch(Objects::nonNull);
+    return isStateAnOutcome() || !labels.isEmpty() || Stream.of(commit, worker, outcome, error, text, older, newer).anyMatch(Objects::nonNull);
   }
 
   /** Tables show the outcome as the state of a succeeded job, so --state accepts it too. */
@@ -74,6 +84,9 @@ final class JobFilter {
       fields.put("created_before", older == null ? null : server.now().minus(older).toString());
       fields.put("created_after", newer == null ? null : server.now().minus(newer).toString());
       labels.forEach(label -> fields.withArrayProperty("labels").add(label));
+      if (commit != null) {
+        fields.withArrayProperty("labels").add("commit=" + ShortIds.commit(server, commit, command));
+      }
     }
     return fields.removeNulls();
   }
@@ -81,7 +94,10 @@ final class JobFilter {
   /** As parameters that follow others. */
   String query(Server server) {
     return fields(server).propertyStream()
-        .map(field -> "&" + field.getKey() + "=" + Server.encoded(field.getValue().isArray() ? String.join(",", labels) : field.getValue().asText()))
-        .collect(Collectors.joining());
+        .map(field -> "&" + field.getKey() + "=" + Server.encoded(parameterValue(field.getValue()))).collect(Collectors.joining());
+  }
+
+  private static String parameterValue(JsonNode value) {
+    return value.isArray() ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(",")) : value.asText();
   }
 }

@@ -5,10 +5,13 @@ import dev.agwp.server.cli.Table;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Formats the fields of a job for text output. A value that the job does not have is the empty string. */
 final class JobText {
+  private static final int MAX_PREVIEW_WIDTH = 40;
+
   private JobText() {}
 
   /** Returns the outcome of a succeeded job, because "succeeded" is misleading for a check that failed. */
@@ -19,6 +22,12 @@ final class JobText {
   /** A server before 1.9.0 reports only {@code attempts}, which also counts released claims and advances after a restore. */
   static String tries(JsonNode job) {
     return job.path(job.hasNonNull("attempts_used") ? "attempts_used" : "attempts").asText() + "/" + job.path("max_attempts").asText();
+  }
+
+  /** Returns the name, or a preview of the payload if the job has no name. */
+  static String name(JsonNode job) {
+    JsonNode payload = job.path("payload");
+    return job.path("name").asText(payload.isEmpty() ? "" : Table.startOf(payload.toString(), MAX_PREVIEW_WIDTH));
   }
 
   static String labels(JsonNode job) {
@@ -42,12 +51,17 @@ final class JobText {
 
   /** Returns the progress, summary or error, whichever matters in the job's state. */
   static String details(JsonNode job, Server server) {
-    String error = error(job.path("last_error"));
+    return details(job, server, UnaryOperator.identity());
+  }
+
+  /** @param shorten is applied to the error message, which is often the output of a command */
+  static String details(JsonNode job, Server server, UnaryOperator<String> shorten) {
+    String error = error(job.path("last_error"), shorten);
     return switch (job.path("state").asText()) {
-      case "claimed" -> "heard " + age(job, "updated_at", server.now()) + " ago" + (job.has("progress") ? ", " + job.path("progress") + "%" : "")
+      case "claimed" -> "active " + age(job, "updated_at", server.now()) + " ago" + (job.has("progress") ? ", " + job.path("progress") + "%" : "")
           + (job.has("status_message") ? ", " + job.path("status_message").asText() : "");
       case "succeeded" -> job.path("summary").asText().strip();
-      case "queued" -> (isDelayed(job, server) ? "waits for " + age(job, "run_at", server.now()) + " " : "") + error;
+      case "queued" -> isDelayed(job, server) ? "due in " + age(job, "run_at", server.now()) + (error.isEmpty() ? "" : ", after " + error) : error;
       default -> error;
     };
   }
@@ -77,7 +91,11 @@ final class JobText {
 
   /** Formats a JobError. */
   static String error(JsonNode error) {
-    return error.path("reason").asText() + (error.has("message") ? ": " + error.path("message").asText() : "");
+    return error(error, UnaryOperator.identity());
+  }
+
+  private static String error(JsonNode error, UnaryOperator<String> shorten) {
+    return error.path("reason").asText() + (error.has("message") ? ": " + shorten.apply(error.path("message").asText()) : "");
   }
 
   static String age(JsonNode job, String field, Instant now) {

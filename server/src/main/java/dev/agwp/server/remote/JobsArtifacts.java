@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 final class JobsArtifacts extends RemoteCommand {
   private static final int OUTPUT_LOST = 74;
 
-  @Parameters(index = "0", paramLabel = "JOB", description = "Job ID, as shown by jobs list.")
+  @Parameters(index = "0", paramLabel = "JOB", description = ShortIds.JOB_HELP)
   private String id;
 
   @Parameters(index = "1..*", paramLabel = "NAME", description = "Only this file, or the files in this directory (default: all).")
@@ -43,6 +43,7 @@ final class JobsArtifacts extends RemoteCommand {
 
   @Override
   protected int run(Server server) {
+    id = ShortIds.job(server, id);
     List<JsonNode> all = ArtifactDownload.list(server, id);
     List<String> missing = names.stream().filter(name -> all.stream().noneMatch(artifact -> matches(artifact, name))).toList();
     if (!missing.isEmpty()) {
@@ -82,10 +83,13 @@ final class JobsArtifacts extends RemoteCommand {
       artifacts.forEach(artifact -> out().println(Server.text(artifact)));
       return;
     }
-    Table table = new Table("NAME", "BYTES", "KIND", "DIGEST");
+    Table table = new Table("NAME", "BYTES", "KIND", "DIGEST").hide("DIGEST").hide("KIND");
     artifacts.forEach(each -> table.row(each.path("name").asText(), each.path("size").asText(), each.path("kind").asText(),
         each.path("digest").asText()));
     out().println(table.text(command().commandLine().getColorScheme().ansi()));
+    if (artifacts.isEmpty()) {
+      err().println("Job " + id + " has no artifacts.");
+    }
   }
 
   /** A file gets its name only after its digest is checked, so a failed download neither looks complete nor destroys an existing file. */

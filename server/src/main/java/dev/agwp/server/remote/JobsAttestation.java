@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 final class JobsAttestation extends RemoteCommand {
   private static final int OUTPUT_LOST = 74;
 
-  @Parameters(paramLabel = "JOB", description = "Job ID, as shown by jobs list.")
+  @Parameters(paramLabel = "JOB", description = ShortIds.JOB_HELP)
   private String id;
 
   @Option(names = {"-o", "--output"}, paramLabel = "FILE", description = "Write to this file (default: standard output).")
@@ -25,6 +25,7 @@ final class JobsAttestation extends RemoteCommand {
 
   @Override
   protected int run(Server server) {
+    id = ShortIds.job(server, id);
     JsonNode job = server.get("/v1/jobs/" + Server.encoded(id));
     Optional<byte[]> attestation = download(server, job);
     if (attestation.isEmpty()) {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 /** What commands have in common that change all jobs which their options find, once one says so. The server does it, and goes on without them. */
 abstract class JobsChange extends RemoteCommand {
   private static final String CHANGES = "/v1/job-changes";
-  private static final String OPTIONS = "--queue, --state, --label, --worker, --error, --text, --older, --newer";
+  private static final String OPTIONS = "--queue, --state, --label, --commit, --worker, --error, --text, --older, --newer";
 
   @Mixin
   private JobFilter filter;
@@ -58,9 +58,17 @@ abstract class JobsChange extends RemoteCommand {
   }
 
   final int reportDryRun(ObjectNode request, long found) {
-    out().println("Would " + command().name() + " " + found + " that are " + request.path("state").asText(String.join(" or ", states))
-        + ". With --yes it does.");
+    String state = request.path("state").asText(String.join(" or ", states));
+    out().println("Would " + command().name() + " " + found + " " + state + (found == 1 ? " job." : " jobs.")
+        + (found == 0 ? "" : " Add --yes to apply the change."));
+    explainIfEmpty(request, found);
     return found == 0 ? DONE : NOT_DONE;
+  }
+
+  final void explainIfEmpty(ObjectNode request, long found) {
+    if (found == 0) {
+      err().println(SearchTerms.noneFound(request.path("state").asText(String.join(" or ", states)) + " jobs", command()));
+    }
   }
 
   /** Counts the jobs that match the request, and changes them if --yes is set. */
@@ -73,12 +81,13 @@ abstract class JobsChange extends RemoteCommand {
     String id = begun.path("job_change_id").asText();
     if (hasOwnServer()) {
       stopOnCtrlC(id);
-      err().println("Ctrl-C ends it, and jobs that were changed stay so. Its id is " + id);
+      err().println("Ctrl-C stops the operation and keeps the changes made so far. Operation ID: " + id);
     } else {
-      err().println("The server goes on by itself; to end it: " + server.program() + " jobs stop " + id);
+      err().println("The operation continues on the server after Ctrl-C. To stop it, run: " + server.program() + " jobs stop " + id);
     }
     JsonNode change = untilEnded(server, begun, found);
     out().println(told(change));
+    explainIfEmpty(request, change.path("found").asLong());
     return change.path("state").asText().equals("done") && change.path("refused").asLong() == 0 ? DONE : NOT_DONE;
   }
 
@@ -95,12 +104,17 @@ abstract class JobsChange extends RemoteCommand {
   }
 
   private static String told(JsonNode change) {
-    return (change.path("state").asText().equals("done") ? "Done: " : "Stopped: ") + change.path("changed") + " of " + change.path("found") + ".";
+    return (change.path("state").asText().equals("done") ? "" : "The operation was stopped. ")
+        + changed(change.path("changed").asLong(), change.path("found").asLong());
+  }
+
+  private static String changed(long changed, long found) {
+    return "Changed " + changed + " of " + found + (found == 1 ? " job." : " jobs.");
   }
 
   /** What can be done to jobs by their ids too. */
   private abstract static class OrByIds extends JobsChange {
-    @Parameters(paramLabel = "JOB", arity = "0..*", description = "Job IDs, as shown by jobs list. Omit them to select jobs with filters.")
+    @Parameters(paramLabel = "JOB", arity = "0..*", description = ShortIds.JOB_HELP + " Omit to select jobs with filters.")
     private List<String> ids = List.of();
 
     OrByIds(String... states) {
@@ -112,7 +126,8 @@ abstract class JobsChange extends RemoteCommand {
       if (ids.isEmpty() != super.filter.isGiven()) {
         throw wrong("Specify either job IDs or filters: " + OPTIONS);
       }
-      return ids.isEmpty() ? super.run(server) : each(server, ids);
+      // All IDs are resolved first, so an ambiguous ID changes nothing.
+      return ids.isEmpty() ? super.run(server) : each(server, ids.stream().map(id -> ShortIds.job(server, id)).toList());
     }
 
     private int each(Server server, List<String> jobs) {
@@ -125,14 +140,14 @@ abstract class JobsChange extends RemoteCommand {
             progress.at(done, jobs.size());
           } catch (CallFailed refused) {
             if (refused.isForAll()) {
-              err().println("Done: " + done + " of " + jobs.size() + ". Run it again for the others.");
+              err().println(changed(done, jobs.size()) + " Run the command again for the remaining jobs.");
               throw refused;
             }
             err().println(job + ": " + refused.getMessage());
           }
         }
       }
-      out().println("Done: " + done + " of " + jobs.size() + ".");
+      out().println(changed(done, jobs.size()));
       return done == jobs.size() ? DONE : NOT_DONE;
     }
   }
@@ -176,7 +191,8 @@ abstract class JobsChange extends RemoteCommand {
         return reportDryRun(request, jobs.size());
       }
       long done = jobs.stream().filter(job -> postpone(server, job)).count();
-      out().println("Done: " + done + " of " + jobs.size() + ".");
+      out().println(changed(done, jobs.size()));
+      explainIfEmpty(request, jobs.size());
       return done == jobs.size() ? DONE : NOT_DONE;
     }
 

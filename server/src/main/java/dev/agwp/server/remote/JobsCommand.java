@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.cli.Table;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -57,28 +56,29 @@ public final class JobsCommand implements Runnable {
       if (jobs.size() <= limit) {
         return jobs;
       }
-      err().println("There are more than " + limit + ": --limit shows more, other options fewer.");
+      err().println("Showing only the newest " + limit + ". To see other jobs, raise --limit or add a filter.");
       return jobs.subList(0, limit);
     }
 
     @Override
+    protected String pluralNoun() {
+      return "jobs";
+    }
+
+    @Override
     protected Table table(List<JsonNode> jobs, Server server) {
-      Table table = new Table("JOB", "STATE", "QUEUE", "NAME", "AGE", "DURATION", "TRIES", "HOLDER", "LABELS", "WHAT IS KNOWN");
-      Instant now = server.now();
-      jobs.forEach(job -> table.row(job.path("job_id").asText(), JobText.state(job), job.path("queue").asText(), job.path("name").asText(),
-          JobText.age(job, "created_at", now), JobText.duration(job, now), JobText.tries(job), job.path("claimed_by").asText(), JobText.labels(job),
-          "%.100s".formatted(JobText.details(job, server))));
-      return table;
+      return JobTable.of(jobs, server);
     }
   }
 
   @Command(name = "show", description = "Shows all fields and steps of a job. For its history, run ${ROOT-COMMAND-NAME} audit list JOB.")
   static final class One extends Listing {
-    @Parameters(paramLabel = "JOB", description = "Job ID, as shown by jobs list.")
+    @Parameters(paramLabel = "JOB", description = ShortIds.JOB_HELP)
     private String id;
 
     @Override
     protected List<JsonNode> items(Server server) {
+      id = ShortIds.job(server, id);
       return List.of(server.get("/v1/jobs/" + Server.encoded(id)));
     }
 
@@ -99,7 +99,7 @@ public final class JobsCommand implements Runnable {
 
   @Command(name = "count", description = "Counts jobs by group, largest group first.")
   static final class Count extends Listing {
-    @Option(names = "--by", paramLabel = "WHAT", defaultValue = "state",
+    @Option(names = "--by", paramLabel = "FIELD", defaultValue = "state",
         description = "Group by state, queue, outcome, error_reason, worker or label (default: ${DEFAULT-VALUE}).")
     private String by;
 
@@ -130,30 +130,39 @@ public final class JobsCommand implements Runnable {
     }
 
     @Override
+    protected String pluralNoun() {
+      return "jobs";
+    }
+
+    @Override
     protected Table table(List<JsonNode> groups, Server server) {
-      Table table = new Table("JOBS", by.toUpperCase(Locale.ROOT));
+      Table table = new Table("JOBS", by.toUpperCase(Locale.ROOT)).wrapLastColumn();
       groups.forEach(group -> table.row(group.path("jobs").asText(), group.path("value").asText()));
       return table;
     }
   }
 
-  @Command(name = "wait", description = "Waits for a job to finish and prints the result. Exits with 0 only if the outcome is passed.")
+  @Command(name = "wait", description = {"Waits for a job to finish, and prints its outcome and summary, or its state and error.",
+      "Exits with 0 only if the outcome is passed."})
   static final class Wait extends RemoteCommand {
-    @Parameters(paramLabel = "JOB", description = "Job ID, as printed by jobs enqueue.")
+    @Parameters(paramLabel = "JOB", description = ShortIds.JOB_HELP)
     private String id;
+
+    @Option(names = "--json", description = "Print the finished job as one JSON object, including its result.")
+    private boolean json;
 
     @Mixin
     private Retries retries;
 
     @Override
     protected int run(Server server) {
-      String path = "/v1/jobs/" + Server.encoded(id);
+      String path = "/v1/jobs/" + Server.encoded(ShortIds.job(server, id));
       // The first call does not wait, so that a server which goes away in the middle of one is known to have been there.
       JsonNode job = retries.get(server, path);
       while (!job.has("finished_at") && Server.pause(1)) {
         job = retries.get(server, path + "?wait_seconds=20");
       }
-      out().println(Table.printable(JobText.state(job) + " " + JobText.details(job, server)).strip());
+      out().println(json ? Server.text(job) : Table.printable(JobText.state(job) + " " + JobText.details(job, server)).strip());
       return job.path("outcome").asText().equals("passed") ? DONE : NOT_DONE;
     }
   }
@@ -205,12 +214,12 @@ public final class JobsCommand implements Runnable {
       "Enqueues a copy of a finished job and prints the ID of the copy.",
       "The original does not change. Jobs that were blocked or cancelled because the original did not pass wait for the copy."})
   static final class Rerun extends RemoteCommand {
-    @Parameters(paramLabel = "JOB", description = "Job ID, as shown by jobs list.")
+    @Parameters(paramLabel = "JOB", description = ShortIds.JOB_HELP)
     private String id;
 
     @Override
     protected int run(Server server) {
-      out().println(server.post("/v1/jobs/" + Server.encoded(id) + "/rerun", null).path("job_id").asText());
+      out().println(server.post("/v1/jobs/" + Server.encoded(ShortIds.job(server, id)) + "/rerun", null).path("job_id").asText());
       return DONE;
     }
   }

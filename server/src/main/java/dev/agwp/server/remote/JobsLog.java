@@ -24,7 +24,7 @@ final class JobsLog extends RemoteCommand {
   /** A restore advances the attempt number by far more than this, and the numbers that it skips have no logs. */
   private static final int MAX_ATTEMPTS_BEHIND = 1_000;
 
-  @Parameters(paramLabel = "JOB", description = "Job ID, as shown by jobs list.")
+  @Parameters(paramLabel = "JOB", description = ShortIds.JOB_HELP)
   private String id;
 
   @Option(names = "--attempt", paramLabel = "N", description = "Print this attempt, identified by its fencing token (default: the latest).")
@@ -44,6 +44,7 @@ final class JobsLog extends RemoteCommand {
     if (attempt.isPresent() && attempt.get() < 1) {
       throw wrong("--attempt must be 1 or more, got " + attempt.get());
     }
+    id = ShortIds.job(server, id);
     LogPrinter printer = new LogPrinter(keepCiCommands ? out() : new PrintWriter(new CiCommandFilter(out())));
     // Ctrl-C must not leave the terminal coloured.
     Runtime.getRuntime().addShutdownHook(new Thread(() -> resetColoursAtExit(printer), "agwp-reset-colours"));

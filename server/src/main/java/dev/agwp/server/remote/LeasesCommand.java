@@ -22,8 +22,13 @@ public final class LeasesCommand extends Listing {
   }
 
   @Override
+  protected String pluralNoun() {
+    return "active leases";
+  }
+
+  @Override
   protected Table table(List<JsonNode> leases, Server server) {
-    Table table = new Table("LEASE", "HOLDER", "SINCE", "ENDS IN", "PATHS");
+    Table table = new Table("LEASE", "HOLDER", "AGE", "EXPIRES IN", "PATHS").wrapLastColumn().hide("LEASE").hide("AGE");
     leases.forEach(lease -> table.row(lease.path("lease_id").asText(), lease.path("holder").asText(),
         Table.age(Instant.parse(lease.path("acquired_at").asText()), server.now()),
         Table.age(Instant.parse(lease.path("expires_at").asText()), server.now()),

@@ -21,13 +21,18 @@ abstract class Listing extends RemoteCommand {
 
   protected abstract Table table(List<JsonNode> items, Server server);
 
+  /** Names the items in the message for an empty result. */
+  protected String pluralNoun() {
+    return "results";
+  }
+
   protected final boolean isJson() {
     return json;
   }
 
   /** Of one item, a row for each field. */
   protected static Table fields(JsonNode item) {
-    Table table = new Table("FIELD", "VALUE");
+    Table table = new Table("FIELD", "VALUE").wrapLastColumn();
     item.properties()
         .forEach(field -> table.row(field.getKey(), field.getValue().isValueNode() ? field.getValue().asText() : field.getValue().toString()));
     return table;
@@ -64,6 +69,9 @@ abstract class Listing extends RemoteCommand {
       items.forEach(item -> out().println(Server.text(item)));
     } else {
       out().println(table(items, server).text(command().commandLine().getColorScheme().ansi()));
+      if (items.isEmpty()) {
+        err().println(SearchTerms.noneFound(pluralNoun(), command()));
+      }
     }
     return status(items);
   }

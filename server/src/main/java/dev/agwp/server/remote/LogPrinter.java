@@ -1,6 +1,7 @@
 package dev.agwp.server.remote;
 
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
@@ -39,6 +40,13 @@ final class LogPrinter {
 
   LogPrinter(PrintWriter out) {
     this.out = out;
+  }
+
+  /** Returns the text without any escape sequences. */
+  static String plainText(String output) {
+    StringWriter text = new StringWriter();
+    new LogPrinter(new PrintWriter(text)).print(output.getBytes(StandardCharsets.UTF_8));
+    return text.toString().replaceAll(ESCAPE + "\\[[0-9;:]*m", "");
   }
 
   synchronized void print(byte[] data) {

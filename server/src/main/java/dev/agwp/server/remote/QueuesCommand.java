@@ -3,9 +3,7 @@ package dev.agwp.server.remote;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.cli.Table;
-import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -15,9 +13,10 @@ import picocli.CommandLine.Parameters;
 /** {@code agwp queues}. */
 @Command(
     name = "queues",
-    description = "Lists queues with their job counts by state and outcome, the wait of the oldest claimable job, and their demand.",
-    subcommands = {QueuesCommand.One.class, QueuesCommand.SetOne.class, QueuesCommand.Pause.class, QueuesCommand.Resume.class})
-public final class QueuesCommand extends Listing {
+    description = QueueListing.DESCRIPTION,
+    subcommands = {QueuesCommand.ListQueues.class, QueuesCommand.One.class, QueuesCommand.SetOne.class, QueuesCommand.Pause.class,
+        QueuesCommand.Resume.class})
+public final class QueuesCommand extends QueueListing {
   static Stream<JsonNode> all(Server server) {
     return server.list("/v1/queues?page_size=1000", "queues");
   }
@@ -27,31 +26,8 @@ public final class QueuesCommand extends Listing {
     return server.get("/v1/queues/" + Server.encoded(name));
   }
 
-  @Override
-  protected List<JsonNode> items(Server server) {
-    return all(server).toList();
-  }
-
-  @Override
-  protected Table table(List<JsonNode> queues, Server server) {
-    // A server before 1.9.0 does not count outcomes.
-    boolean hasOutcomes = queues.stream().allMatch(queue -> queue.path("depth").has("passed"));
-    List<String> counts =
-        hasOutcomes ? List.of("claimed", "passed", "failed", "dead", "cancelled") : List.of("claimed", "succeeded", "dead", "cancelled");
-    // A server before 1.10.0 does not report demand.
-    List<String> extras = queues.stream().allMatch(queue -> queue.has("demand")) ? List.of("demand") : List.of();
-    Stream<String> headings = Stream.concat(counts.stream(), extras.stream()).map(name -> name.toUpperCase(Locale.ROOT));
-    Table table = new Table(Stream.concat(Stream.of("QUEUE", "IS", "QUEUED", "OLDEST"), headings).toArray(String[]::new));
-    for (JsonNode queue : queues) {
-      JsonNode depth = queue.path("depth");
-      JsonNode age = queue.path("oldest_claimable_age_seconds");
-      Stream<String> cells = Stream.of(queue.path("queue").asText(), queue.path("paused").asBoolean() ? "paused" : "open",
-          depth.path("queued").asText(), age.isNumber() ? Table.length(Duration.ofSeconds(age.asLong())) : null);
-      Stream<JsonNode> numbers = Stream.concat(counts.stream().map(depth::path), extras.stream().map(queue::path));
-      table.row(Stream.concat(cells, numbers.map(JsonNode::asText)).toArray(String[]::new));
-    }
-    return table;
-  }
+  @Command(name = "list", description = QueueListing.DESCRIPTION)
+  static final class ListQueues extends QueueListing {}
 
   @Command(name = "show", description = "Shows all fields of a queue, including its limits, timeout, retry policy and retention.")
   static final class One extends Listing {
@@ -114,8 +90,8 @@ public final class QueuesCommand extends Listing {
       // Else a name with a typing error would become a queue, and the one that is meant go on.
       one(server, name);
       JsonNode depth = server.patch("/v1/queues/" + Server.encoded(name), Server.JSON.createObjectNode().put("paused", paused)).path("depth");
-      out().println(name + (paused ? " is paused: " : " is open: ") + depth.path("queued").asText() + " queued; " + depth.path("claimed").asText()
-          + " claimed, which go on.");
+      out().println(name + (paused ? " is paused: " : " is active: ") + depth.path("queued").asText() + " queued, " + depth.path("claimed").asText()
+          + " claimed." + (paused && depth.path("claimed").asLong() > 0 ? " Claimed jobs keep running." : ""));
       return DONE;
     }
   }

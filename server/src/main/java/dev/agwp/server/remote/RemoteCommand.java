@@ -156,7 +156,7 @@ public abstract class RemoteCommand implements Callable<Integer> {
     } catch (JsonProcessingException notJson) {
       throw wrong(label + " must be a JSON object such as " + example + ": " + notJson.getOriginalMessage());
     } catch (NumberFormatException tooGreat) {
-      throw wrong(label + " holds a number whose exponent is out of range");
+      throw wrong(label + " contains a number whose exponent is out of range");
     }
   }
 

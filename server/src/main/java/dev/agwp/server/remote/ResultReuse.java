@@ -50,7 +50,7 @@ final class ResultReuse {
   /** Returns why a check is not reused, or nothing if it is or may still be. */
   Optional<String> obstacle(Check check) {
     if (!check.hasInputs()) {
-      return Optional.of("it has no inputs");
+      return Optional.of("the check declares no inputs");
     }
     return maxAge.isEmpty() ? Optional.of("--no-reuse is set") : Optional.ofNullable(misses.get(check.name()));
   }

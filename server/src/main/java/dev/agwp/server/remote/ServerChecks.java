@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -38,11 +39,11 @@ final class ServerChecks {
   List<JsonNode> run() {
     try {
       List<JsonNode> queues = QueuesCommand.all(server).toList();
-      findings.add(Finding.ok("server", server.base() + " is reachable and reports " + queues.size() + " queues"));
+      findings.add(Finding.ok("server", server.base() + " is reachable and has " + queues.size() + (queues.size() == 1 ? " queue" : " queues")));
       clock();
       certificate();
       queues(queues);
-      server.metric("agwp_retention_overdue_seconds").ifPresent(seconds -> removal(Duration.ofSeconds((long) seconds)));
+      server.metric("agwp_retention_overdue_seconds").ifPresent(seconds -> removal(Duration.ofSeconds((long) seconds), queues));
       stalledWork();
       auditLog();
     } catch (CallFailed failed) {
@@ -85,7 +86,8 @@ final class ServerChecks {
 
   private void queues(List<JsonNode> queues) {
     Predicate<JsonNode> isPaused = queue -> queue.path("paused").asBoolean();
-    check("paused", names(queues, isPaused), "no queue is paused", "paused queues: ", server.program() + " queues resume QUEUE resumes a queue.");
+    check("paused", names(queues, isPaused), "no queue is paused", "paused queues: ",
+        "To resume a queue, run " + server.program() + " queues resume QUEUE.");
     check("waiting", names(queues, isPaused.negate().and(queue -> readyAge(queue).asLong() > WAITING_SECONDS_MAX)),
         "no unpaused queue has a job claimable for over 5 minutes", "jobs have been claimable for over 5 minutes in ",
         "Start workers, unless the jobs' waiting_for field shows a limit; " + server.program() + " workers lists the active workers.");
@@ -94,11 +96,12 @@ final class ServerChecks {
     check("fencing", callers(asked, "unfenced_calls"), "no calls without a fencing token in the last 30 "
         + "days", "calls without a fencing token in the last 30 days by ",
         "Upgrade their SDKs to 1.1.0 or later.");
-    check("evidence", callers(asked, "attestation_faults"), "no invalid attestations", "a queue that requires attestations would reject those from ",
-        "See attestation_faults in getQueue for the reasons.");
+    check("evidence", callers(asked, "attestation_faults"), "no invalid attestations",
+        "a queue that requires attestations would reject those from ",
+        "For the reasons, see attestation_faults in " + server.program() + " queues show QUEUE.");
     long kept = queues.stream().map(queue -> queue.path("depth"))
         .mapToLong(depth -> depth.path("succeeded").asLong() + depth.path("dead").asLong() + depth.path("cancelled").asLong()).sum();
-    findings.add(kept < KEPT_MAX ? Finding.ok("retention", kept + " finished jobs are stored")
+    findings.add(kept < KEPT_MAX ? Finding.ok("retention", kept + (kept == 1 ? " finished job is stored" : " finished jobs are stored"))
         : Finding.warning("retention", kept + " finished jobs are stored. To delete old jobs, use for example serve --retain-succeeded 30d."));
   }
 
@@ -145,10 +148,21 @@ final class ServerChecks {
     findings.add(names.isEmpty() ? Finding.ok(check, ifNone) : Finding.warning(check, before + names + ". " + next));
   }
 
-  private void removal(Duration overdue) {
-    findings.add(overdue.compareTo(OVERDUE_MAX) <= 0 ? Finding.ok("removal", "retention is deleting jobs on time")
+  private void removal(Duration overdue, List<JsonNode> queues) {
+    findings.add(overdue.compareTo(OVERDUE_MAX) <= 0 ? Finding.ok("removal", retentionStatus(queues))
         : Finding.warning("removal",
             "a job should have been deleted " + Table.length(overdue) + " ago. If the delay does not shrink, see the server logs."));
+  }
+
+  private String retentionStatus(List<JsonNode> queues) {
+    OptionalDouble onServer = server.metric("agwp_retention_configured");
+    boolean onQueue = queues.stream()
+        .anyMatch(queue -> Stream.of("succeeded", "dead", "cancelled").anyMatch(state -> queue.has("retain_" + state + "_seconds")));
+    if (onQueue || onServer.orElse(0) > 0) {
+      return "retention is deleting jobs on time";
+    }
+    return onServer.isPresent() ? "no job retention is configured, so finished jobs are kept indefinitely"
+        : "no job is overdue for deletion; this server does not report whether retention is configured";
   }
 
   private void auditLog() {

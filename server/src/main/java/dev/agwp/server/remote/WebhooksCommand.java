@@ -27,10 +27,16 @@ public final class WebhooksCommand extends Listing {
   }
 
   @Override
+  protected String pluralNoun() {
+    return "webhooks";
+  }
+
+  @Override
   protected Table table(List<JsonNode> webhooks, Server server) {
-    Table table = new Table("WEBHOOK", "IS", "QUEUE", "URL", "AFTER", "LAST ERROR");
+    Table table = new Table("WEBHOOK", "STATE", "QUEUE", "URL", "LAST EVENT", "LAST ERROR").truncate("URL", 30).wrapLastColumn()
+        .hide("LAST EVENT").hide("QUEUE").hide("URL");
     webhooks.forEach(
-        each -> table.row(each.path("webhook").asText(), each.path("paused").asBoolean() ? "paused" : each.has("last_error") ? "fault" : "ok",
+        each -> table.row(each.path("webhook").asText(), each.path("paused").asBoolean() ? "paused" : each.has("last_error") ? "failing" : "ok",
             each.path("queue").asText(), each.path("url").asText(), each.path("after").asText(), each.path("last_error").asText()));
     return table;
   }
@@ -46,7 +52,8 @@ public final class WebhooksCommand extends Listing {
 
     final int patch(Server server, ObjectNode change) {
       JsonNode webhook = server.patch(path(), change);
-      err().println(name + (webhook.path("paused").asBoolean() ? " is paused" : " goes on") + " after event " + webhook.path("after") + ".");
+      err().println(name + (webhook.path("paused").asBoolean() ? " is paused. Delivery will resume" : " is active. Delivery continues")
+          + " after event " + webhook.path("after") + ".");
       return DONE;
     }
   }

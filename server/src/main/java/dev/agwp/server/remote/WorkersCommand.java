@@ -52,8 +52,14 @@ public final class WorkersCommand extends Listing {
   }
 
   @Override
+  protected String pluralNoun() {
+    return "workers";
+  }
+
+  @Override
   protected Table table(List<JsonNode> workers, Server server) {
-    Table table = new Table("WORKER", "CLAIMS", "HEARD", "CALLS WITHOUT TOKEN", "LAST", "QUEUES");
+    Table table = new Table("WORKER", "CLAIMS", "LAST SEEN", "UNFENCED CALLS", "LAST UNFENCED", "QUEUES").wrapLastColumn()
+        .hide("LAST UNFENCED").hide("UNFENCED CALLS");
     workers.forEach(worker -> table.row(worker.path("worker").asText(), worker.path("claims").asText("0"), lastContact(worker, server),
         worker.path("unfenced_calls").asText(), age(worker, "last_unfenced_at", server),
         Server.items(worker, "queues").map(JsonNode::asText).collect(Collectors.joining(","))));

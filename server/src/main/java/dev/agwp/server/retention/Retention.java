@@ -26,6 +26,11 @@ public record Retention(Duration succeeded, Duration dead, Duration cancelled, D
     this(succeeded, dead, cancelled, attestations, leases, integrations, audit, archive, false);
   }
 
+  /** Whether jobs are deleted even if their queue sets no retention period. */
+  public boolean deletesJobs() {
+    return succeeded != null || dead != null || cancelled != null;
+  }
+
   /** The ended jobs that are not kept for ever, by this or by their queues. */
   List<Shelf> shelves(Transaction tx) {
     return RetentionMapper.of(tx).shelves(seconds(succeeded), seconds(dead), seconds(cancelled), seconds(attestations));

@@ -36,7 +36,7 @@ final class BadLineTest {
 
     Ran cancel = call("jobs", "cancel", "--queue", "q", "--yes");
 
-    assertThat(cancel.out()).isEqualTo("Done: 1 of 1.\n");
+    assertThat(cancel.out()).isEqualTo("Changed 1 of 1 job.\n");
     assertThat(cancel.err()).contains("The operation may have started");
     assertThat(changes).hasValue(2);
   }

@@ -40,7 +40,7 @@ final class CheckCommandsTest {
     assertThat(run("jobs", "list", "--state", "passed").lines()).hasSize(2).last().asString().startsWith(passed);
     assertThat(run("jobs", "show", failed)).containsPattern("state +failed");
     assertThat(run("jobs", "count")).isEqualTo("JOBS  STATE\n2     failed\n1     passed\n");
-    assertThat(run("queues")).containsPattern("CLAIMED +PASSED +FAILED +DEAD +CANCELLED +DEMAND\nq +open +0 +- +0 +1 +2 +0 +0 +0\n");
+    assertThat(run("queues")).containsPattern("CLAIMED +PASSED +FAILED +DEAD +CANCELLED +DEMAND\nq +active +0 +- +0 +1 +2 +0 +0 +0\n");
     assertThat(run("jobs", "show", failed, "--json")).contains("\"state\":\"succeeded\"");
     assertThat(run("jobs", "count", "--json")).isEqualTo("{\"value\":\"succeeded\",\"jobs\":3}\n");
   }
@@ -90,11 +90,11 @@ final class CheckCommandsTest {
 
     assertThat(call("jobs", "release", "--worker", "w", "--delay", "10m").out()).startsWith("Would release 1 ");
     assertThat(api.job(id).path("state").asText()).isEqualTo("claimed");
-    assertThat(run("jobs", "release", "--worker", "w", "--delay", "10m", "--yes")).isEqualTo("Done: 1 of 1.\n");
+    assertThat(run("jobs", "release", "--worker", "w", "--delay", "10m", "--yes")).isEqualTo("Changed 1 of 1 job.\n");
 
     JsonNode job = api.job(id);
     assertThat(Duration.between(Instant.parse(job.path("updated_at").asText()), Instant.parse(job.path("run_at").asText()))).hasMinutes(10);
-    assertThat(run("jobs", "list", "--state", "queued")).contains(id, " 0/", "waits for ").doesNotContain(other);
+    assertThat(run("jobs", "list", "--state", "queued")).contains(id, " 0/", "due in ").doesNotContain(other);
   }
 
   @Test
@@ -104,7 +104,7 @@ final class CheckCommandsTest {
 
     Ran ran = call("jobs", "release", "--queue", "q", "--delay", "10m", "--yes");
 
-    assertThat(ran).isEqualTo(new Ran(1, "Done: 0 of 1.\n", id + ": the claim has ended, or the token is not for the principal of ci|w.\n"));
+    assertThat(ran).isEqualTo(new Ran(1, "Changed 0 of 1 job.\n", id + ": the claim has ended, or the token is not for the principal of ci|w.\n"));
     assertThat(api.job(id).path("state").asText()).isEqualTo("claimed");
   }
 

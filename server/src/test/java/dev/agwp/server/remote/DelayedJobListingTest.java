@@ -19,7 +19,7 @@ final class DelayedJobListingTest {
       list(api);
       api.aQueuedJob("\"name\": \"due\"");
 
-      assertThat(list(api).lines()).hasSize(3).filteredOn(line -> line.contains("waits for")).singleElement().asString().startsWith(delayed);
+      assertThat(list(api).lines()).hasSize(3).filteredOn(line -> line.contains("due in")).singleElement().asString().startsWith(delayed);
     }
   }
 

@@ -62,7 +62,8 @@ final class GatesCommandTest {
     assertThat(gates("show", "no-such-revision").status()).isEqualTo(2);
 
     database.change("update gate set commit_id = 'abcd' || substr(commit_id, 5)");
-    assertThat(gates("show", "abcd").err()).startsWith("Several commits start with abcd.");
+    assertThat(gates("show", "abcd").err()).startsWith("Several commits start with abcd.")
+        .contains("\n  abcd" + gate.commit().substring(4), "\n  abcd" + newer.commit().substring(4));
 
     database.change("update gate set commit_id = '" + gate.commit() + "'");
     Ran shown = gates("show", gate.commit());

@@ -62,7 +62,7 @@ final class RemoteCommandsTest {
       Api served = many.serve();
 
       assertThat(here("doctor", "--server", served.base().toString()).out())
-          .contains("reports 2500 queues", "paused queues: q12471, ", ", q12490 and 10 more. ", "30 days by ci|w. ", "reject those from ci|v. ");
+          .contains("has 2500 queues", "paused queues: q12471, ", ", q12490 and 10 more. ", "30 days by ci|w. ", "reject those from ci|v. ");
       assertThat(served.get("/metrics").text()).containsPattern("_count\\{.*getQueue.*} 2\n");
     }
   }
@@ -80,13 +80,13 @@ final class RemoteCommandsTest {
     Iterator<String> tasks = TASK.matcher(Files.readString(Path.of("docs/cli.md"))).results().map(row -> row.group(1)).iterator();
 
     assertThat(run(tasks.next())).contains("is reachable", "calls without a fencing token in the last 30 days by local|w7", "audit log");
-    assertThat(run(tasks.next())).contains(stuck, "local|w7", "heard ").doesNotContain(dead);
+    assertThat(run(tasks.next())).contains(stuck, "local|w7", "active ").doesNotContain(dead);
     assertThat(run(tasks.next())).contains(dead, "checker_crashed: it fell over").doesNotContain(stuck);
-    assertThat(run(tasks.next())).contains("Done: 1 of 1.");
+    assertThat(run(tasks.next())).contains("Changed 1 of 1 job.");
     assertThat(api.job(dead).path("state").asText()).isEqualTo("queued");
-    assertThat(run(tasks.next())).contains("validate is paused: 1 queued; 1 claimed");
+    assertThat(run(tasks.next())).contains("validate is paused: 1 queued, 1 claimed. Claimed jobs keep running.");
     assertThat(api.get("/v1/queues/validate").ok().path("paused").asBoolean()).isTrue();
-    assertThat(run(tasks.next())).contains("Done: 1 of 1.");
+    assertThat(run(tasks.next())).contains("Changed 1 of 1 job.");
     assertThat(api.job(unwanted).path("state").asText()).isEqualTo("cancelled");
     AuditRows.awaitSealed(database);
     assertThat(run(tasks.next())).contains("queue_updated", "job_failed", stuck).doesNotContain(unwanted);
@@ -124,7 +124,8 @@ final class RemoteCommandsTest {
 
   @Test
   void a_schedule_is_made_listed_paused_and_removed() {
-    assertThat(call("schedules", "set", "yearly", "0 0 1 1 *", "{\"queue\": \"reports\"}").out()).startsWith("yearly: ").contains("-01-01T00:00");
+    assertThat(call("schedules", "set", "yearly", "0 0 1 1 *", "{\"queue\": \"reports\"}").out())
+        .startsWith("yearly: next run at ").contains("-01-01T00:00");
     assertThat(call("schedules").out()).containsPattern("yearly +reports +0 0 1 1 \\* +UTC ");
     assertThat(call("schedules", "pause", "yearly").out()).isEqualTo("yearly: paused\n");
     assertThat(call("schedules", "resume", "yearly").out()).contains("-01-01T00:00");
@@ -140,7 +141,7 @@ final class RemoteCommandsTest {
     assertThat(call(set).out()).isEmpty();
     call("webhooks", "pause", "ci");
     assertThat(call("webhooks").out()).containsPattern("ci +paused +none +http://127.0.0.1:1/");
-    assertThat(call("webhooks", "resume", "ci", "--after", "0").err()).isEqualTo("ci goes on after event 0.\n");
+    assertThat(call("webhooks", "resume", "ci", "--after", "0").err()).isEqualTo("ci is active. Delivery continues after event 0.\n");
     assertThat(call("webhooks", "set", "ci", "http://127.0.0.1:1/", "--queue", "").err()).contains("the events of all queues");
     assertThat(call("webhooks", "remove", "ci").out()).startsWith("Removed: ");
     assertThat(call("webhooks", "set", "ci", "https://ci.example/").err()).contains("--webhook-host ci.example");
@@ -155,7 +156,7 @@ final class RemoteCommandsTest {
     String job = aJob("set");
     claim("set", "gone");
 
-    assertThat(call("jobs", "release", "--worker", "gone", "--yes").out()).isEqualTo("Done: 1 of 1.\n");
+    assertThat(call("jobs", "release", "--worker", "gone", "--yes").out()).isEqualTo("Changed 1 of 1 job.\n");
     call("jobs", "move", "--queue", "set", "--priority", "4", "--yes");
 
     assertThat(api.job(job).path("priority").asInt()).isEqualTo(4);
@@ -190,14 +191,14 @@ final class RemoteCommandsTest {
 
     Ran asked = call("jobs", "cancel", "--queue", "many");
 
-    assertThat(asked).isEqualTo(new Ran(1, "Would cancel 2 that are queued or claimed. With --yes it does.\n", ""));
+    assertThat(asked).isEqualTo(new Ran(1, "Would cancel 2 queued or claimed jobs. Add --yes to apply the change.\n", ""));
     assertThat(List.of(api.job(first), api.job(second))).allMatch(job -> job.path("state").asText().equals("queued"));
     assertThat(call("jobs", "cancel").err()).contains("Specify either job IDs or filters");
     assertThat(call("jobs", "cancel", first, "--queue", "many").err()).contains("Specify either job IDs or filters");
-    assertThat(call("jobs", "cancel", first).out()).isEqualTo("Done: 1 of 1.\n");
+    assertThat(call("jobs", "cancel", first).out()).isEqualTo("Changed 1 of 1 job.\n");
     assertThat(call("jobs", "retry", first, "no-job")).satisfies(partly -> {
       assertThat(partly.status()).isEqualTo(1);
-      assertThat(partly.output()).contains("no-job: ", "Done: 1 of 2.");
+      assertThat(partly.output()).contains("no-job: ", "Changed 1 of 2 jobs.");
     });
   }
 

@@ -46,7 +46,7 @@ public final class GateResource implements GatesApi {
   public Gate getGate(RequestContext context, String gateId) {
     return database
         .browse(context.deadline(), tx -> Optional.ofNullable(GateMapper.of(tx).find(gateId)).flatMap(row -> reader.read(tx, context, row)))
-        .orElseThrow(() -> new ApiException(NOT_FOUND, "no gate has the id " + gateId));
+        .orElseThrow(() -> new ApiException(NOT_FOUND, "no gate has the ID " + gateId));
   }
 
   @Override

@@ -4,14 +4,14 @@ import java.io.Console;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The width of the process's standard output. */
-final class Terminal {
+public final class Terminal {
   /** Output for a pipe or file is not wrapped, so that grep finds whole messages. */
   static final int UNLIMITED_WIDTH = Integer.MAX_VALUE;
 
   private Terminal() {}
 
   /** The COLUMNS variable overrides the terminal's width, which picocli detects for its help text. */
-  static int width(CommandSpec command) {
+  public static int width(CommandSpec command) {
     String columns = System.getenv().getOrDefault("COLUMNS", "");
     if (columns.matches("[1-9]\\d{0,8}")) {
       return Integer.parseInt(columns);
@@ -21,7 +21,7 @@ final class Terminal {
 
   /** Java 22 can return a console for a pipe, and adds Console.isTerminal to detect that. */
   @SuppressWarnings("SystemConsoleNull")
-  private static boolean isTerminal() {
+  public static boolean isTerminal() {
     Console console = System.console();
     try {
       return console != null && (boolean) Console.class.getMethod("isTerminal").invoke(console);
