@@ -4,11 +4,13 @@ import dev.agwp.spec.diff.gate.Terminal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -36,7 +38,7 @@ public final class Table {
 
   private final List<List<String>> rows = new ArrayList<>();
   private final List<TableLayout.Step> steps = new ArrayList<>();
-  private final Set<Integer> idColumns = new HashSet<>();
+  private final Map<Integer, Predicate<String>> idColumns = new HashMap<>();
   private final Set<Integer> optionalColumns = new HashSet<>();
   private final Set<Integer> rowsThatKeepTheirEnd = new HashSet<>();
   private boolean wraps;
@@ -57,7 +59,12 @@ public final class Table {
 
   /** Lets a terminal show only the end of the job IDs in a column. A pipe always gets full IDs. */
   public Table shortenIds(String heading) {
-    idColumns.add(column(heading));
+    return shortenIds(heading, id -> true);
+  }
+
+  /** As {@link #shortenIds(String)}, for a column that also has other IDs, which commands accept only in full. */
+  public Table shortenIds(String heading, Predicate<String> isJobId) {
+    idColumns.put(column(heading), isJobId);
     return this;
   }
 
@@ -144,7 +151,11 @@ public final class Table {
 
   private List<List<String>> withShortIds() {
     return rows.stream().map(row -> IntStream.range(0, row.size())
-        .mapToObj(column -> idColumns.contains(column) ? UUID.matcher(row.get(column)).replaceAll("$1") : row.get(column)).toList()).toList();
+        .mapToObj(column -> shortened(row.get(column), idColumns.getOrDefault(column, id -> false))).toList()).toList();
+  }
+
+  private static String shortened(String cell, Predicate<String> isJobId) {
+    return UUID.matcher(cell).replaceAll(id -> isJobId.test(id.group()) ? id.group(1) : id.group());
   }
 
   private String lines(List<String> row, int[] widths, boolean keepsEnd, Ansi ansi) {

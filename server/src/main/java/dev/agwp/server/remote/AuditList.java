@@ -3,6 +3,8 @@ package dev.agwp.server.remote;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.cli.Table;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -31,8 +33,9 @@ public final class AuditList extends Listing {
 
   @Override
   protected Table table(List<JsonNode> events, Server server) {
-    Table table = new Table("TIME", "EVENT", "CALLER", "TARGET", "DETAILS").shortenIds("TARGET").truncate("DETAILS", 20).hide("CALLER")
-        .truncate("DETAILS", 10).hide("DETAILS");
+    Set<String> jobIds = events.stream().map(event -> event.path("job_id").asText()).collect(Collectors.toSet());
+    Table table = new Table("TIME", "EVENT", "CALLER", "TARGET", "DETAILS").shortenIds("TARGET", jobIds::contains).truncate("DETAILS", 20)
+        .hide("CALLER").truncate("DETAILS", 10).hide("DETAILS");
     events.forEach(event -> table.row(AuditLog.cells(event)));
     return table;
   }

@@ -37,6 +37,16 @@ final class TableTest {
   }
 
   @Test
+  void other_ids_stay_complete() {
+    String operation = ID.replace('c', 'd');
+    Table events = new Table("TARGET").shortenIds("TARGET", ID::equals);
+    events.row("q " + ID);
+    events.row(operation);
+
+    assertThat(onTerminal(events, 20)).containsExactly("TARGET", "q 8f1d3c55", operation);
+  }
+
+  @Test
   void output_keeps_its_end_and_loses_its_colours() {
     jobs.row(ID, null, "\033[32mok\033[0m ok ok ok ok \033[31m\033[Kerror\033[m");
     jobs.keepEndOfLastCell();

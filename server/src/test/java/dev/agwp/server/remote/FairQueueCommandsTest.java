@@ -49,7 +49,7 @@ final class FairQueueCommandsTest {
     String limited = api.aQueuedJob(KEY);
     api.aQueuedJob();
 
-    assertThat(call("queues").out()).containsPattern("CANCELLED +DEMAND\nq +open +2 .* 2\n");
+    assertThat(call("queues").out()).containsPattern("CANCELLED +DEMAND\nq +active +2 .* 2\n");
     assertThat(call("jobs", "show", limited).out()).containsPattern("waiting_for +rate_limit_per_key \\(its concurrency_key has reached");
   }
 

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,20 @@ final class FindingJobsTest {
     assertThat(ran.err().lines()).containsExactlyInAnyOrder("Several job IDs end with aaaaaaaa. Specify one of these:",
         "  " + first + "  queued  q  unit", "  " + second + "  queued  q  lint");
     assertThat(database.number("select count(*) from job where state = 'queued'")).isEqualTo(3);
+  }
+
+  @Test
+  void ambiguous_local_commit_lists_the_matches(@TempDir Path directory) throws IOException {
+    Files.writeString(directory.resolve("history"), "commit refs/heads/main\ncommitter A <a@example.com> 1 +0000\ndata 0\n".repeat(1500));
+    List<String> commits = Command.run(directory, List.of("sh", "-c", "git init -q && git fast-import --quiet < history && git rev-list main"))
+        .orThrow().lines().toList();
+    List<String> matches = commits.stream().collect(Collectors.groupingBy(id -> id.substring(0, 4))).values().stream()
+        .filter(group -> group.size() > 1).findFirst().orElseThrow();
+    String prefix = matches.get(0).substring(0, 4);
+    List<String> gate = Command.java("-cp", System.getProperty("java.class.path"), Agwp.class.getName(), "gate", "--commit", prefix, "--server",
+        api.base().toString());
+
+    assertThat(Command.run(directory, gate).output()).contains("Several commits start with " + prefix + ".").contains(matches);
   }
 
   @Test

@@ -81,7 +81,7 @@ final class ServerVersionsTest {
 
     gateway.answers(call -> true, 200, """
         {"queues": [{"queue": "q", "paused": false, "depth": {"queued": 1, "claimed": 2, "succeeded": 3, "dead": 4, "cancelled": 5}}]}""");
-    assertThat(call("queues").out()).containsPattern("CLAIMED +SUCCEEDED +DEAD +CANCELLED\nq +open +1 +- +2 +3 +4 +5\n");
+    assertThat(call("queues").out()).containsPattern("CLAIMED +SUCCEEDED +DEAD +CANCELLED\nq +active +1 +- +2 +3 +4 +5\n");
   }
 
   @Test
