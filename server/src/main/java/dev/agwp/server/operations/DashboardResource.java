@@ -27,6 +27,7 @@ public final class DashboardResource {
       "children.js", "elements.js", "steps.js",
       "failures.js", "reruns.js",
       "figures.css", "gate-checks.js", "gate.js", "gates.js", "graph.js", "icon.svg", "job-actions.js", "job-counts.js", "job-events.js",
+      "check-statistics.js", "gate-artifacts.js", "gate-failures.js", "gate-search.js", "insights.js",
       "job-filters.js", "job-history.js", "job-search.js", "job-text.js", "job.js", "jobs.js", "leases.js", "log-rows.js", "log-text.js",
       "log-viewer.js", "log.css", "main.js", "operate.js", "overview.js", "page-state.js", "problems.js", "queue-charts.js", "queue-history.js",
       "enqueue.js", "job-finder.js", "job-query.js", "permissions.js",

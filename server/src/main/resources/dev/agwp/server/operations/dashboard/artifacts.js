@@ -25,16 +25,16 @@ export async function artifactsCard(job) {
 /**
  * During an upgrade, the request may reach a replica that does not have the operation.
  *
- * @param {Job} job
+ * @param {{ job_id: string }} job
  * @returns {Promise<Artifact[]>}
  */
-const artifactsOf = (job) => all(`${jobPath(job.job_id)}/artifacts`, 'artifacts', {}).catch(noneIfNotFound);
+export const artifactsOf = (job) => all(`${jobPath(job.job_id)}/artifacts`, 'artifacts', {}).catch(noneIfNotFound);
 
 /** @param {{ code?: string }} error */
 const noneIfNotFound = (error) => (error.code === 'not_found' ? [] : Promise.reject(error));
 
 /** @param {Artifact} artifact */
-function download(artifact) {
+export function download(artifact) {
   const button = downloadButton('Download', artifact.name.slice(artifact.name.lastIndexOf('/') + 1), () => content(artifact));
   button.setAttribute('aria-label', `Download ${artifact.name}`);
   return button;

@@ -3,13 +3,13 @@
 /** @import { GraphNode } from './graph.js' */
 /** @import { Period } from './time-bars.js' */
 import { now } from './api.js';
-import { badge, code, count, h, numeric, table, words } from './elements.js';
+import { badge, h, numeric, table, words } from './elements.js';
 import { gateAddress } from './gates.js';
 import { graph } from './graph.js';
 import { jobAddress } from './job-text.js';
 import { STATUS_LABELS } from './status.js';
 import { timeBars } from './time-bars.js';
-import { card, duration } from './widgets.js';
+import { duration } from './widgets.js';
 
 /** @type {(check: GateCheck) => Status} */
 const colourOf = ({ status, problem }) => (problem ? 'retrying' : status in STATUS_LABELS ? /** @type {Status} */ (status) : 'waiting');
@@ -20,6 +20,12 @@ const labelOf = ({ status, problem }) => (problem ? 'Does not count' : words(sta
 /** @param {GateCheck} check */
 export const checkLink = ({ name, job_id }) => (job_id ? h('a', { href: jobAddress(job_id), class: 'name' }, name) : name);
 
+/** A box of the graph has room for two remarks, or for one after a long status. @param {GateCheck} check */
+function remarks(check) {
+  const all = [check.optional && 'optional', check.reused_from ? 'reused' : check.flaky && 'flaky'].flatMap((each) => each || []);
+  return all.length ? all.slice(0, check.problem ? 1 : 2) : [duration(check.duration_milliseconds)];
+}
+
 /** @param {GateCheck[]} checks in dependency order */
 export function checksGraph(checks) {
   /** @type {Map<string, GraphNode>} */
@@ -29,7 +35,7 @@ export function checksGraph(checks) {
       name: check.name,
       jobId: check.job_id,
       status: colourOf(check),
-      state: [labelOf(check), check.reused_from ? 'reused' : duration(check.duration_milliseconds)],
+      state: [labelOf(check), ...remarks(check)],
       after: (check.after ?? []).flatMap((name) => nodes.get(name) ?? []),
     });
   }
@@ -37,11 +43,13 @@ export function checksGraph(checks) {
 }
 
 /** @param {GateCheck} check */
-function notes({ optional, flaky, reused_from, details, earlier_failures = [] }) {
+function notes({ status, optional, flaky, reused_from, details, earlier_failures = [] }) {
+  // An error's message can be raw output, so only its reason is shown here.
+  const remark = status === 'dead' || status === 'retrying' ? details?.split(': ')[0] : details;
   const parts = [
     optional && badge('Optional', 'neutral'),
     flaky && badge('Flaky', 'warning'),
-    reused_from ? ['Reused from ', h('a', { href: gateAddress({ commit: reused_from }) }, h('code', {}, reused_from.slice(0, 12)))] : details,
+    reused_from ? ['Reused from ', h('a', { href: gateAddress({ commit: reused_from }) }, h('code', {}, reused_from.slice(0, 12)))] : remark,
   ];
   const failures = earlier_failures.map(({ job_id, attempt, reason }, i) => [
     i > 0 && ', ',
@@ -70,32 +78,23 @@ export function timeline(checks) {
   const title = periods.flat().length ? `Timeline (${length})` : 'Timeline';
   return table(
     'Timeline',
-    ['Check', 'Status', { label: 'Details', kind: 'text' }, 'Worker', numeric('Waited'), numeric('Ran'), { label: title, kind: 'wide' }],
+    [
+      { label: 'Check', kind: 'short' },
+      'Status',
+      { label: 'Details', kind: 'text' },
+      { label: 'Worker', kind: 'short' },
+      numeric('Waited'),
+      numeric('Ran'),
+      { label: title, kind: 'wide' },
+    ],
     checks.map((check, i) => [
       checkLink(check),
       badge(labelOf(check), colourOf(check)),
       notes(check),
       check.claimed_by,
       duration(periods[i][0] && periods[i][0].to - periods[i][0].from),
-      duration(check.duration_milliseconds),
+      !check.reused_from && duration(check.duration_milliseconds),
       periods[i].length > 0 && tracks[i],
     ]),
-  );
-}
-
-/** @param {GateCheck} check */
-export function failedTests({ name, tests }) {
-  if (!tests?.failed) {
-    return undefined;
-  }
-  const failures = tests.failures ?? [];
-  const more = tests.failed - failures.length;
-  return card(
-    `Failed tests of ${name}`,
-    [
-      failures.map((failure) => h('div', { class: 'failed-test' }, h('code', {}, failure.name), failure.message && code(failure.message))),
-      more > 0 && h('p', { class: 'muted' }, `${more.toLocaleString()} more are in the job's JUnit files.`),
-    ],
-    h('span', { class: 'muted' }, `${tests.failed.toLocaleString()} of ${count(tests.total, 'test')} failed`),
   );
 }

@@ -2,11 +2,13 @@
 import { get, post } from './api.js';
 import { action } from './ask.js';
 import { attestationDownload } from './attestation.js';
-import { badge, code, count, h, link, table } from './elements.js';
-import { checkLink, checksGraph, failedTests, timeline } from './gate-checks.js';
-import { GATE_COMMAND, decisionBadge, findGates, gatesTable, origin, reasons } from './gates.js';
-import { detailsOf, jobAddress, jobPath } from './job-text.js';
-import { logViewer } from './log-viewer.js';
+import { badge, count, h, link, table } from './elements.js';
+import { gateArtifactsCard } from './gate-artifacts.js';
+import { checkLink, checksGraph, timeline } from './gate-checks.js';
+import { failureCards } from './gate-failures.js';
+import { isCommitPrefix, noMatch, notACommit, originLinks } from './gate-search.js';
+import { GATE_COMMAND, decisionBadge, findGates, gatesTable, reasons } from './gates.js';
+import { jobPath } from './job-text.js';
 import { card, command, emptyState, notice } from './widgets.js';
 import { suggestWorker } from './worker-command.js';
 
@@ -27,38 +29,43 @@ const withChecks = ({ gate_id }) => get(`/v1/gates/${encodeURIComponent(gate_id)
 /**
  * Displays the server's decision, and computes none.
  *
- * @param {string} commit a full ID or a prefix
+ * @param {string} typed a full commit ID or a prefix
  * @param {Parameters} parameters `run` selects among the runs of different checks files
  * @returns {Promise<Page>}
  */
-export async function gatePage(commit, parameters) {
-  const isCommit = /^[0-9a-f]{4,64}$/.test(commit);
-  const runs = isCommit ? (await findGates({ commit }, RUNS_MAX)).gates : [];
+export async function gatePage(typed, parameters) {
+  const commit = typed.trim().toLowerCase();
+  if (!isCommitPrefix(commit)) {
+    return { title: 'Invalid commit ID', parent: link('Gates', 'gates'), content: card('Checks', emptyState(notACommit(typed))) };
+  }
+  const runs = (await findGates({ commit }, RUNS_MAX)).gates;
   const heading = { title: `Commit ${commit.slice(0, 12)}`, parent: link('Gates', 'gates') };
   if (runs.some((run) => run.commit !== runs[0].commit)) {
-    return { ...heading, content: card('Several commits start with these digits', gatesTable(runs)) };
+    return { ...heading, content: card(`Several commits start with ${commit}`, gatesTable(runs)) };
   }
   const selected = runs.find(({ gate_id }) => !parameters.run || gate_id === parameters.run);
   const others = runs.filter((each) => each !== selected);
   const otherRuns = others.length > 0 && card('Other runs for this commit', gatesTable(others));
   if (!selected) {
-    const suggestion = isCommit ? GATE_COMMAND.replace('HEAD', commit) : GATE_COMMAND;
-    const message = 'No gate was found for this commit ID, or one of its checks is outside your queues. To run one:';
-    return { ...heading, content: [card('Checks', emptyState(message, suggestion)), otherRuns] };
+    const missing = runs.length ? `This commit has no run with the ID "${parameters.run}".` : noMatch({ commit }, false);
+    const message = `${missing} A gate is also hidden if one of its checks is outside your queues. To run one:`;
+    return { ...heading, content: [card('Checks', emptyState(message, GATE_COMMAND.replace('HEAD', commit))), otherRuns] };
   }
   const gate = await withChecks(selected);
+  const [failures, artifacts] = await Promise.all([failureCards(gate.checks), gateArtifactsCard(gate.checks)]);
+  const origin = originLinks(gate);
   return {
     title: gate.subject_line ?? `Commit ${gate.commit.slice(0, 12)}`,
-    parent: [heading.parent, gate.subject_line && ` · Commit ${gate.commit.slice(0, 12)}`, origin(gate) && ` · ${origin(gate)}`],
+    parent: [heading.parent, gate.subject_line && ` · Commit ${gate.commit.slice(0, 12)}`, origin && [' · ', origin]],
     status: decisionBadge(gate),
     actions: rerunButton(gate),
     content: [
       decisionNotice(gate, others),
       otherRuns,
       card('Checks', checksGraph(gate.checks)),
-      gate.checks.map(failedTests),
-      await failingLog(gate),
+      failures,
       card('Timeline', timeline(gate.checks)),
+      artifacts,
       card('Attestations', await attestations(gate)),
     ],
   };
@@ -100,18 +107,6 @@ function rerunButton(gate) {
   return checks.length > 0 && action('Rerun failed checks', question, rerun, 'primary');
 }
 
-/** Shows the log of the first check that failed or died, and prefers a required check. @param {FullGate} gate */
-async function failingLog({ checks }) {
-  const ran = checks.filter(({ attempts }) => attempts).sort((a, b) => Number(a.optional) - Number(b.optional));
-  const check = ran.find(({ status }) => status === 'failed') ?? ran.find(({ status }) => status === 'dead');
-  if (!check?.job_id) {
-    return undefined;
-  }
-  const job = await get(jobPath(check.job_id));
-  const content = [detailsOf(job) && code(detailsOf(job)), logViewer(job, job.attempts)];
-  return card(`Log of ${job.name}`, content, h('a', { href: jobAddress(job.job_id) }, 'Open job'));
-}
-
 /** @param {FullGate} gate */
 async function attestations({ checks, commit }) {
   const attested = checks.filter((check) => check.attestation_digest);
@@ -127,6 +122,8 @@ async function attestations({ checks, commit }) {
   ]);
   return [
     table('Attestations', ['Check', 'Signature', { label: 'Key', kind: 'text' }, { label: 'File', kind: 'buttons' }], rows),
+    attested.some((check) => !check.attestation_key_id) &&
+      h('p', {}, '"Not verified" means that the server found no signature of a registered key for the job. Open the check to see the fix.'),
     h('p', { class: 'muted' }, 'This page trusts the server. To verify the decision offline, save the files in a directory and run:'),
     command(`agwp verify out/ --checks origin/main:checks.yaml --commit ${commit} --key worker.pub`),
   ];

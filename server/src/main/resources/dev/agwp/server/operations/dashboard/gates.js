@@ -1,13 +1,16 @@
 /** @import { Gate, Job, Page, Parameters } from './types.js' */
 import { get, query } from './api.js';
-import { badge, count, field, h, numeric, search, table, when, words } from './elements.js';
+import { badge, count, field, h, numeric, table, when, words } from './elements.js';
+import { exactField, filterForm, isCommitPrefix, noMatch, notACommit, originLinks } from './gate-search.js';
 import { labelValue } from './job-text.js';
 import { card, emptyState } from './widgets.js';
 
 const GATES_PER_PAGE = 30;
+const API_PAGE_SIZE_MAX = 100;
 /** A page of the API can be empty although more gates follow. */
 const REQUESTS_MAX = 10;
 export const GATE_COMMAND = 'agwp gate --commit HEAD';
+export const NO_GATES = 'No commit has been checked yet. Run a gate:';
 /** The label and colour of each decision. @type {Record<string, [string, string]>} */
 const DECISIONS = {
   passed: ['Passed', 'passed'],
@@ -45,7 +48,7 @@ export async function findGates(filters, gatesMax) {
   const gates = [];
   let next = filters.page_token;
   for (let requests = 0; requests === 0 || (next && gates.length < gatesMax && requests < REQUESTS_MAX); requests++) {
-    const page = await get('/v1/gates', { ...filters, page_size: gatesMax - gates.length, page_token: next });
+    const page = await get('/v1/gates', { ...filters, page_size: Math.min(gatesMax - gates.length, API_PAGE_SIZE_MAX), page_token: next });
     gates.push(...page.gates);
     next = page.next_page_token;
   }
@@ -59,11 +62,11 @@ export const recentGates = (gatesMax) =>
     (error) => (error.code === 'not_found' ? [] : Promise.reject(error)),
   );
 
-/** @param {Gate} gate */
-export const origin = ({ repository, branch, author }) => [repository, branch, author].filter(Boolean).join(' · ');
-
-/** @param {Gate[]} gates */
-export const gatesTable = (gates) =>
+/**
+ * @param {Gate[]} gates
+ * @param {Parameters} [filters] those that the links to other lists keep
+ */
+export const gatesTable = (gates, filters) =>
   table(
     'Gates',
     [{ label: 'Commit', kind: 'text' }, 'Decision', { label: 'Details', kind: 'text' }, numeric('Started')],
@@ -73,7 +76,7 @@ export const gatesTable = (gates) =>
         {},
         h('a', { href: gateAddress(gate), class: 'name' }, h('code', {}, gate.commit.slice(0, 12))),
         gate.subject_line && ` ${gate.subject_line}`,
-        origin(gate) && h('div', { class: 'muted' }, origin(gate)),
+        h('div', {}, originLinks(gate, filters)),
       ),
       decisionBadge(gate),
       reasons(gate),
@@ -87,26 +90,34 @@ export const gatesTable = (gates) =>
  * @returns {Promise<Page>}
  */
 export async function gatesPage(_, { commit, repository, branch, author, text, page_token }) {
-  const filters = { commit: commit?.trim().toLowerCase(), repository, branch, author, text };
-  const { gates, next } = await findGates({ ...filters, page_token }, GATES_PER_PAGE);
-  const isFiltered = next || page_token || Object.values(filters).some(Boolean);
-  const none = isFiltered ? emptyState('No gate matches.') : emptyState('No commit has been checked yet. Run a gate:', GATE_COMMAND);
+  const filters = { commit: commit?.trim().toLowerCase(), repository: repository?.trim(), branch: branch?.trim(), author: author?.trim(), text };
+  const invalid = filters.commit && !isCommitPrefix(filters.commit) && notACommit(commit ?? '');
+  const { gates, next } = invalid ? { gates: [], next: undefined } : await findGates({ ...filters, page_token }, GATES_PER_PAGE);
+  const isFiltered = Object.values(filters).some(Boolean);
+  const isPartial = Boolean(next || page_token);
+  const message = isFiltered ? invalid || noMatch(filters, isPartial) : isPartial && 'This page has no gates.';
+  const none = message ? emptyState(message) : emptyState(NO_GATES, GATE_COMMAND);
   return {
     title: 'Gates',
     content: [
-      search(
+      filterForm(
         'gates',
         'Search',
-        field('Commit', 'commit', commit, { pattern: '\\s*[0-9a-fA-F]{4,64}\\s*', placeholder: 'At least 4 digits' }),
+        field('Commit', 'commit', commit, { placeholder: 'At least 4 digits' }),
         field('Subject', 'text', text),
-        field('Repository', 'repository', repository),
-        field('Branch', 'branch', branch),
-        field('Author', 'author', author),
+        exactField('repository', filters, gates),
+        exactField('branch', filters, gates),
+        exactField('author', filters, gates),
       ),
       card(
-        'Recent commits',
-        gates.length ? gatesTable(gates) : none,
-        next && h('a', { href: `#/gates${query({ ...filters, page_token: next })}` }, 'Older gates'),
+        isFiltered ? 'Matching commits' : 'Recent commits',
+        gates.length ? gatesTable(gates, filters) : none,
+        h(
+          'div',
+          { class: 'actions' },
+          isFiltered && h('a', { href: '#/gates' }, 'Clear filters'),
+          next && h('a', { href: `#/gates${query({ ...filters, page_token: next })}` }, 'Older gates'),
+        ),
       ),
     ],
   };

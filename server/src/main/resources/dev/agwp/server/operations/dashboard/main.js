@@ -3,6 +3,7 @@ import { audit } from './audit.js';
 import { h, visible } from './elements.js';
 import { gatePage } from './gate.js';
 import { gatesPage } from './gates.js';
+import { insightsPage } from './insights.js';
 import { jobOrMatchesPage, jobsPage } from './jobs.js';
 import { leases } from './leases.js';
 import { overviewPage } from './overview.js';
@@ -20,6 +21,7 @@ const PAGES = new Map([
   ['queues/', queuePage],
   ['gates', gatesPage],
   ['gates/', gatePage],
+  ['insights', insightsPage],
   ['jobs', jobsPage],
   ['jobs/', jobOrMatchesPage],
   ['workers', workersPage],

@@ -98,6 +98,7 @@ export interface Gate {
   branch?: string;
   subject_line?: string;
   author?: string;
+  checks?: GateCheck[];
 }
 
 export interface GateCheck {

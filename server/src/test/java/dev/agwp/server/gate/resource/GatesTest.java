@@ -198,6 +198,23 @@ final class GatesTest {
   }
 
   @EveryDatabase
+  void include_checks_lists_each_gate_as_get_gate_returns_it(TestDatabase database) {
+    Api api = database.serve();
+    GateCalls failed = new GateCalls(api, 1).create(UNIT + ", {name: pack, queue: ci, after: [unit]}");
+    failed.enqueue("unit", "ci", "").complete("ci", "failed", "result: {tests: {total: 2, failed: 1, failures: [{name: total, message: wrong}]}}");
+    GateCalls passed = new GateCalls(api, 2).create(UNIT);
+    passed.enqueue("unit", "ci", "").complete("ci", "passed", "");
+
+    JsonNode first = api.get("/v1/gates?include_checks=true&page_size=1").ok();
+    JsonNode second = api.get("/v1/gates?include_checks=true&page_token=" + first.get("next_page_token").asText()).ok();
+
+    assertThat(first.get("gates")).containsExactly(passed.get());
+    assertThat(second.get("gates")).containsExactly(failed.get());
+    assertThat(second.findValuesAsText("status")).containsExactly("failed", "skipped");
+    assertThat(api.get("/v1/gates?include_checks=false").ok().get("gates")).hasSize(2).noneMatch(gate -> gate.has("checks"));
+  }
+
+  @EveryDatabase
   void a_rare_filter_continues_on_the_next_page(TestDatabase database) {
     Api api = database.serve();
     GateCalls rare = new GateCalls(api, 1);

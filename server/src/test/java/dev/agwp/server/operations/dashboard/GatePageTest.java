@@ -1,12 +1,15 @@
 package dev.agwp.server.operations.dashboard;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.gate.resource.GateCalls;
+import dev.agwp.server.job.artifact.ArtifactCalls;
 import dev.agwp.server.remote.Agwp;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.Signer;
@@ -18,9 +21,11 @@ import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -148,7 +153,7 @@ final class GatePageTest {
   void shows_reused_optional_and_flaky_checks_and_failed_tests() throws IOException {
     Signer signer = Signer.ed25519().addedFor("local", database);
     Api signing = database.serve();
-    GateCalls earlier = new GateCalls(signing, 1);
+    GateCalls earlier = new GateCalls(signing, 1).create("{name: lint, queue: ci, payload: " + GateCalls.RUN + "}");
     GateCalls gate = new GateCalls(signing, 2);
     gate.tryCreate(GateCalls.reusing("lint", "ci", earlier.passRunCheck("lint", "ci", signer))
         + ", {name: build, queue: ci}, {name: docs, queue: ci, optional: true}, {name: unit, queue: ci, after: [build]}, "
@@ -166,7 +171,92 @@ final class GatePageTest {
         "2 of 297 tests failed", "test_total", "<b>expected</b> 107.10", "1 more");
     assertThat(browser.text("[aria-label=Timeline]")).containsSubsequence("lint", "Reused from " + earlier.commit().substring(0, 12), "build",
         "Flaky", "Failed earlier: failed", "docs", "Not started", "Optional", "pack", "Skipped");
+    assertThat(browser.text(".graph")).contains("Passed · reused", "Passed · flaky", "Not started · optional");
     browser.checkLooks("gate-details");
+
+    browser.click(earlier.commit().substring(0, 12));
+    assertThat(browser.text("h1")).isEqualTo("Commit " + earlier.commit().substring(0, 12));
+    assertThat(browser.text()).contains("This commit may ship", "1 of 1 check passed.");
+  }
+
+  @Test
+  void each_failure_shows_its_tests_or_the_end_of_its_output_once_without_colour_codes() throws IOException {
+    GateCalls gate = new GateCalls(api, 1)
+        .create("{name: docs, queue: ci, optional: true}, {name: lint, queue: ci}, {name: unit, queue: ci}, {name: scan, queue: ci}");
+    gate.enqueue("docs", "ci", "").complete("ci", "failed", "summary: \"broken link\"");
+    String lint = gate.enqueue("lint", "ci", "").claim("ci");
+    String text = "first line\n" + "\033[32mok\033[0m\n".repeat(40) + "\033[31munused import\033[0m";
+    String data = Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+    api.call("log", lint, "w", "\"fencing_token\": 1, \"offset\": 0", "\"data\": \"" + data + "\"").ok();
+    api.post("/v1/jobs/" + lint + "/complete", "{\"worker\": \"w\", \"outcome\": \"failed\", \"summary\": " + new TextNode(text) + "}").ok();
+    gate.enqueue("unit", "ci", "").complete("ci", "failed", "summary: \"test_total: wrong sum\", "
+        + "result: {tests: {total: 121, failed: 1, failures: [{name: test_total, message: \"\\u001b[31mwrong sum\"}]}}");
+    api.call("fail", gate.enqueue("scan", "ci", "max_attempts: 1").claim("ci"), "w", "\"reason\": \"crashed\"",
+        "\"message\": \"\\u001b[31mout of memory\"").ok();
+
+    browser.open(api.base().resolve("/ui#/gates/" + gate.commit()));
+
+    assertThat(browser.text())
+        .containsSubsequence("lint failed", "unused import", "Failed tests of unit", "wrong sum", "scan is dead", "out of memory", "docs failed",
+            "Optional", "broken link")
+        .containsOnlyOnce("unused import").containsOnlyOnce("wrong sum").containsOnlyOnce("out of memory")
+        .doesNotContain("first line", "[31m", "[32m", "Download log");
+    browser.checkLooks("gate-failures");
+    browser.click("Show log");
+    browser.awaitText("42 lines");
+    browser.click("Hide log");
+    assertThat(browser.text()).doesNotContain("Download log");
+  }
+
+  @Test
+  void lists_and_downloads_the_artifacts_of_the_checks() throws IOException {
+    GateCalls gate = new GateCalls(api, 1).create("{name: build, queue: ci}");
+    String job = gate.enqueue("build", "ci", "").claim("ci");
+    IntStream.range(10, 22).forEach(i -> new ArtifactCalls(api, job, 1).upload("dist/part-" + i, ("content " + i).getBytes(UTF_8)));
+    api.call("complete", job, "w").ok();
+
+    browser.open(api.base().resolve("/ui#/gates/" + gate.commit()));
+
+    assertThat(browser.text("[aria-label=Artifacts]")).contains("build", "dist/part-19", "2 more files").doesNotContain("part-20");
+    assertThat(browser.download("Download", directory.resolve("part-10"))).asString(UTF_8).isEqualTo("content 10");
+    browser.checkLooks("gate-artifacts");
+  }
+
+  @Test
+  void a_shortened_commit_opens_its_gate_or_lists_the_matches() throws IOException {
+    new GateCalls(api, 1).tryCreate("{name: unit, queue: ci}", "subject_line: \"First\"").ok();
+    new GateCalls(api, 2).tryCreate("{name: unit, queue: ci}", "subject_line: \"Second\"").ok();
+    database.change("update gate set commit_id = 'abcd' || case subject_line when 'First' then '1' else '2' end || substr(commit_id, 6)");
+
+    browser.open(api.base().resolve("/ui#/gates/ABCD1"));
+    assertThat(browser.text("h1")).isEqualTo("First");
+    assertThat(browser.page("gates/abcd")).contains("Several commits start with abcd", "First", "Second");
+    browser.checkLooks("gate-ambiguous");
+    assertThat(browser.page("gates/abcd3")).contains("No gate has a commit that starts with \"abcd3\".");
+    assertThat(browser.page("gates/main")).contains("\"main\" is not a commit ID.");
+    assertThat(browser.page("gates?commit=abc")).contains("\"abc\" is not a commit ID.");
+    browser.page("gates");
+    browser.enter("commit", " ABCD2 ");
+    assertThat(browser.text()).contains("Second").doesNotContain("First");
+  }
+
+  @Test
+  void the_context_of_a_gate_filters_the_list_and_an_empty_result_names_the_filters() throws IOException {
+    new GateCalls(api, 1).tryCreate("{name: unit, queue: ci}", "repository: shop, branch: main, author: \"Ada\", subject_line: \"First\"").ok();
+    new GateCalls(api, 2).tryCreate("{name: unit, queue: ci}", "repository: shop, branch: tax, author: \"Bob\", subject_line: \"Second\"").ok();
+    new GateCalls(api, 3).tryCreate("{name: unit, queue: ci}", "repository: bank, branch: tax, author: \"Ada\", subject_line: \"Third\"").ok();
+    browser.open(api.base().resolve("/ui#/gates"));
+
+    browser.click("Ada");
+    assertThat(browser.text()).contains("First", "Third").doesNotContain("Second");
+    browser.click("shop");
+    assertThat(browser.text()).contains("First").doesNotContain("Second", "Third");
+    browser.checkLooks("gates-filtered");
+    browser.enter("branch", "tax");
+    assertThat(browser.text()).contains("No gate has the repository \"shop\" and the branch \"tax\" and the author \"Ada\".");
+    browser.click("Clear filters");
+    browser.click("tax");
+    assertThat(browser.text()).contains("Third").doesNotContain("First", "Second");
   }
 
   private CompletableFuture<Integer> gate() throws IOException {
