@@ -33,6 +33,7 @@ public record JerseyApplication(ResourceConfig config, Problems problems, Served
     config.register(new RequestContextProvider());
     config.register(new Negotiation());
     config.register(new TimeParameters());
+    config.register(new BooleanParameters());
     config.register(new RepeatedParameters(contract));
     config.register(new AllowedCalls(contract, rules));
     config.register(new Answer());

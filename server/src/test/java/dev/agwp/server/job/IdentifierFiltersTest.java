@@ -51,6 +51,7 @@ final class IdentifierFiltersTest {
     assertThat(listed(api, "rerun_of=" + copy)).isEmpty();
     assertThat(listed(api, "is_rerun=true")).containsExactly(copy);
     assertThat(listed(api, "is_rerun=false")).containsExactly(original);
+    assertThat(api.get("/v1/jobs?is_rerun=1").json().get("detail").asText()).startsWith("is_rerun must be true or false");
   }
 
   private static List<String> listed(Api api, String query) {

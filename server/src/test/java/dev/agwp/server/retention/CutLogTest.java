@@ -89,7 +89,8 @@ final class CutLogTest {
     Path late = checkpoint(database, "late");
     assertThat(verify(database, "--since", late.toString(), "--key", publicKey.toString())).isEqualTo(new Ran(0,
         "intact: 3 events, verified against 1 checkpoint; events 1 to 4 were deleted and replaced by a checkpoint signed with the specified "
-            + "key\n", ""));
+            + "key\n",
+        ""));
     assertThat(verify(database, "--since", early.toString(), late.toString(), "--archive", archive.toString()))
         .isEqualTo(new Ran(0, "intact: 7 events, verified against 2 checkpoints\n", ""));
     Ran tooEarly = verify(database, "--since", early.toString());

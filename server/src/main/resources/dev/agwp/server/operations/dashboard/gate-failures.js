@@ -2,8 +2,7 @@
 /** @import { GateCheck, Job } from './types.js' */
 import { get } from './api.js';
 import { badge, code, count, h } from './elements.js';
-import { jobAddress, jobPath } from './job-text.js';
-import { LogText } from './log-text.js';
+import { jobAddress, jobPath, plainLines } from './job-text.js';
 import { logViewer } from './log-viewer.js';
 import { remember } from './page-state.js';
 import { card } from './widgets.js';
@@ -13,13 +12,6 @@ const CARDS_MAX = 10;
 const LINES_MAX = 30;
 
 /** @typedef {{ check: GateCheck, job: Job }} Failure */
-
-/** Returns the lines as a terminal would leave them, without colours. @param {string} output */
-function plainLines(output) {
-  const text = new LogText();
-  text.append(new TextEncoder().encode(output));
-  return text.rows;
-}
 
 /** @type {(check: GateCheck) => number} */
 const rank = ({ optional, status }) => 2 * Number(optional) + Number(status !== 'failed');

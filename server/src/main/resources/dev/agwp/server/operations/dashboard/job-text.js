@@ -30,7 +30,7 @@ export const jobsAddress = (filters) => `#/jobs${query(filters)}`;
 export const jobLink = (job) => h('a', { href: jobAddress(job.job_id), class: 'name' }, nameOf(job));
 
 /** Returns the lines as a terminal leaves them: without escape sequences, and overwritten after a carriage return. @param {string} text */
-const plainLines = (text) =>
+export const plainLines = (text) =>
   stripAnsi(text)
     .trimEnd()
     .split('\n')
