@@ -70,7 +70,7 @@ const causeOf = (check, job) => (check.status === 'dead' ? job.last_error?.reaso
 function endOfOutput(job) {
   const lines = plainLines((job.state === 'dead' ? job.last_error?.message : job.summary) ?? '');
   const shown = lines.length > LINES_MAX ? ['…', ...lines.slice(-LINES_MAX)] : lines;
-  return shown.length > 0 && h('div', { class: 'output-end' }, code(shown.join('\n')));
+  return shown.some(Boolean) && h('div', { class: 'output-end' }, code(shown.join('\n')));
 }
 
 /** @param {GateCheck} check */
