@@ -125,16 +125,15 @@ public final class Table {
   public String text(Ansi ansi) {
     CommandSpec detectsWidth = CommandSpec.create();
     detectsWidth.usageMessage().autoWidth(true);
-    return text(ansi, Terminal.width(detectsWidth), Terminal.isTerminal());
+    // Scripts search the output of a pipe, so it stays complete even if COLUMNS is exported.
+    return text(ansi, Terminal.isTerminal() ? Terminal.width(detectsWidth) : Integer.MAX_VALUE);
   }
 
-  String text(Ansi ansi, int available, boolean isTerminal) {
-    List<List<String>> shown = isTerminal && TableLayout.total(naturalWidths(rows)) > available ? withShortIds() : rows;
-    // Scripts read IDs from the first column of a pipe.
-    List<TableLayout.Step> allowed = steps.stream().filter(step -> isTerminal || step.column() > 0).toList();
+  String text(Ansi ansi, int available) {
+    List<List<String>> shown = TableLayout.total(naturalWidths(rows)) > available ? withShortIds() : rows;
     // Empty columns are the least important.
-    Stream<TableLayout.Step> emptyColumns = allowed.stream().filter(step -> step.width() == 0 && isEmpty(step.column()));
-    int[] widths = TableLayout.fit(naturalWidths(shown), Stream.concat(emptyColumns, allowed.stream()).toList(), available);
+    Stream<TableLayout.Step> emptyColumns = steps.stream().filter(step -> step.width() == 0 && isEmpty(step.column()));
+    int[] widths = TableLayout.fit(naturalWidths(shown), Stream.concat(emptyColumns, steps.stream()).toList(), available);
     return IntStream.range(0, shown.size()).mapToObj(row -> lines(shown.get(row), widths, rowsThatKeepTheirEnd.contains(row), ansi))
         .collect(Collectors.joining(System.lineSeparator()));
   }

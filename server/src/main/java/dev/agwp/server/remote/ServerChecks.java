@@ -88,10 +88,12 @@ final class ServerChecks {
     Predicate<JsonNode> isPaused = queue -> queue.path("paused").asBoolean();
     check("paused", names(queues, isPaused), "no queue is paused", "paused queues: ",
         "To resume a queue, run " + server.program() + " queues resume QUEUE.");
-    check("waiting", names(queues, isPaused.negate().and(queue -> readyAge(queue).asLong() > WAITING_SECONDS_MAX)),
+    Set<String> deadLetterQueues = queues.stream().map(queue -> queue.path("dead_letter_queue").asText()).collect(Collectors.toSet());
+    Predicate<JsonNode> needsWorker = isPaused.negate().and(queue -> !deadLetterQueues.contains(queue.path("queue").asText()));
+    check("waiting", names(queues, needsWorker.and(queue -> readyAge(queue).asLong() > WAITING_SECONDS_MAX)),
         "no unpaused queue has a job claimable for over 5 minutes", "jobs have been claimable for over 5 minutes in ",
         "Start workers, unless the jobs' waiting_for field shows a limit; " + server.program() + " workers lists the active workers.");
-    workers(names(queues, isPaused.negate().and(queue -> readyAge(queue).isNumber())));
+    workers(names(queues, needsWorker.and(queue -> readyAge(queue).isNumber())));
     List<JsonNode> asked = mayHaveCallers(queues).map(name -> QueuesCommand.one(server, name)).toList();
     check("fencing", callers(asked, "unfenced_calls"), "no calls without a fencing token in the last 30 "
         + "days", "calls without a fencing token in the last 30 days by ",

@@ -22,6 +22,8 @@ final class ShortIds {
   private static final Pattern JOB_SUFFIX = Pattern.compile("[\\p{XDigit}-]{" + Table.SHORT_ID_LENGTH + ",35}");
   private static final int FIRST_MINOR_WITH_ID_SUFFIX = 10;
   private static final int MAX_LISTED = 10;
+  private static final int SHA_1_DIGITS = 40;
+  private static final int SHA_256_DIGITS = 64;
 
   private ShortIds() {}
 
@@ -45,7 +47,14 @@ final class ShortIds {
   static String commit(Server server, String revision, CommandSpec command) {
     try {
       String prefix = commitPrefix(revision);
-      return gatesOfCommit(server, prefix).stream().findFirst().map(gate -> gate.path("commit").asText()).orElse(prefix);
+      if (prefix.length() == SHA_1_DIGITS || prefix.length() == SHA_256_DIGITS) {
+        return prefix;
+      }
+      List<JsonNode> gates = gatesOfCommit(server, prefix);
+      if (gates.isEmpty()) {
+        command.commandLine().getErr().println("No gate has a commit that starts with " + prefix + ". For other jobs, specify the full commit ID.");
+      }
+      return gates.isEmpty() ? prefix : gates.get(0).path("commit").asText();
     } catch (InvalidInputException unknown) {
       throw new ParameterException(command.commandLine(), revision + " is neither 4 or more digits of a commit nor a revision of this repository");
     }

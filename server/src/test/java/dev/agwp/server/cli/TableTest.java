@@ -27,12 +27,10 @@ final class TableTest {
   }
 
   @Test
-  void pipe_keeps_full_ids_and_the_first_column() {
+  void first_column_can_be_hidden() {
     Table gates = new Table("GATE", "COMMIT").hide("GATE");
     gates.row("abcdef", "123456");
 
-    assertThat(jobs.text(Ansi.OFF, 50, false)).endsWith(ID + "  one two t...");
-    assertThat(gates.text(Ansi.OFF, 10, false)).endsWith("abcdef  123456");
     assertThat(onTerminal(gates, 10)).containsExactly("COMMIT", "123456");
   }
 
@@ -71,6 +69,6 @@ final class TableTest {
   }
 
   private static List<String> onTerminal(Table table, int width) {
-    return table.text(Ansi.OFF, width, true).lines().toList();
+    return table.text(Ansi.OFF, width).lines().toList();
   }
 }

@@ -20,6 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Short IDs, searches, and what the job list shows. */
@@ -123,12 +125,28 @@ final class FindingJobsTest {
   }
 
   @Test
-  void exported_columns_limit_the_width(@TempDir Path directory) {
+  void doctor_expects_no_worker_for_a_dead_letter_queue() {
+    api.aQueuedJob();
+    assertThat(call("doctor").out()).contains("no worker was seen");
+
+    api.patch("/v1/queues/source", "{\"dead_letter_queue\": \"q\"}").ok();
+
+    assertThat(call("doctor").out()).doesNotContain("no worker was seen");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void terminal_limits_the_width_but_a_pipe_does_not(@TempDir Path directory) {
     String id = completed("\"summary\": \"" + "passing line\\n".repeat(20) + "no such file\"");
     ProcessBuilder list = new AgwpCommand(directory).command("jobs", "list", "--server", api.base().toString());
     list.environment().put("COLUMNS", "100");
 
-    assertThat(Command.run(list).orThrow().lines()).allMatch(line -> line.length() <= 100).last().asString().startsWith(id).endsWith("no such file");
+    assertThat(Command.run(list).orThrow().lines().toList()).last().asString().startsWith(id).hasSizeGreaterThan(100);
+
+    String quoted = list.command().stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
+    list.command("script", "--quiet", "--return", "--command", quoted, "/dev/null").environment().put("NO_COLOR", "1");
+    assertThat(Command.run(list).orThrow().lines()).allMatch(line -> line.length() <= 100).last().asString().startsWith(id.substring(28))
+        .endsWith("no such file");
   }
 
   private String completed(String fields) {

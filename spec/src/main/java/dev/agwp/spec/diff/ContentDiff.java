@@ -47,7 +47,7 @@ final class ContentDiff {
     }, () -> removed(place, type, body, is, direction)));
     added.forEach((type, body) -> {
       changes.added(request ? Rule.REQUEST_MEDIA_TYPE_ADDED : Rule.RESPONSE_MEDIA_TYPE_ADDED, place, type);
-      range(type, was).ifPresent(range -> bodies(place + " " + type, was.get(range), body, direction));
+      range(type, was).ifPresent(range -> bodies(place + " " + type, range.getValue(), body, direction));
     });
     String oldFirst = was.keySet().stream().findFirst().orElse("");
     String newFirst = is.keySet().stream().findFirst().orElse("");
@@ -58,15 +58,16 @@ final class ContentDiff {
   /** A request may widen to a range, and a response may narrow from one. */
   private void removed(String place, String type, JsonNode body, Map<String, JsonNode> is, Direction direction) {
     boolean request = direction == Direction.REQUEST;
-    Optional<String> other = request ? range(type, is) : is.keySet().stream().filter(each -> narrows(type, body, each)).findFirst();
+    Optional<Map.Entry<String, JsonNode>> other =
+        request ? range(type, is) : is.entrySet().stream().filter(each -> narrows(type, body, each.getKey())).findFirst();
     if (other.isEmpty()) {
       changes.removed(request ? Rule.REQUEST_MEDIA_TYPE_REMOVED : Rule.RESPONSE_MEDIA_TYPE_REMOVED, place, type);
       return;
     }
-    changes.add(Rule.MEDIA_TYPE_COVERED, place, type, other.get());
+    changes.add(Rule.MEDIA_TYPE_COVERED, place, type, other.get().getKey());
     // The body of a response is compared with that of its range when its media type is added.
     if (request) {
-      bodies(place + " " + other.get(), body, is.get(other.get()), direction);
+      bodies(place + " " + other.get().getKey(), body, other.get().getValue(), direction);
     }
   }
 
@@ -78,8 +79,8 @@ final class ContentDiff {
   }
 
   /** The most specific range that includes a media type. */
-  private static Optional<String> range(String type, Map<String, JsonNode> types) {
-    return types.keySet().stream().filter(each -> HttpNames.covers(each, type)).max(Comparator.comparing(String::length));
+  private static Optional<Map.Entry<String, JsonNode>> range(String type, Map<String, JsonNode> types) {
+    return types.entrySet().stream().filter(each -> HttpNames.covers(each.getKey(), type)).max(Comparator.comparing(each -> each.getKey().length()));
   }
 
   private static Optional<Map.Entry<String, JsonNode>> successor(String type, Map<String, JsonNode> types) {

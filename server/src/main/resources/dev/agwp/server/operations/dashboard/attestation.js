@@ -52,7 +52,8 @@ function notVerifiedHelp({ claimed_by }) {
       'Not verified means that the attestation is unsigned, that its key was not registered for the worker when the job finished, or that it ',
       "is not a statement about this job. To create a key and register it, run these commands with the server's database:",
     ),
-    command('openssl genpkey -algorithm ed25519 -out worker.pem && openssl pkey -in worker.pem -pubout -out worker.pub'),
+    command('test -e worker.pem || openssl genpkey -algorithm ed25519 -out worker.pem'),
+    command('openssl pkey -in worker.pem -pubout -out worker.pub'),
     command(`agwp-server key add --principal ${principal} --public-key worker.pub`),
     h('p', {}, 'Then start ag-worker with ', h('code', {}, '--key worker.pem'), ' and rerun the job. The server verifies only new results.'),
   ];

@@ -11,7 +11,7 @@ import { gateLink } from './gates.js';
 import { jobActions } from './job-actions.js';
 import { jobEvents } from './job-events.js';
 import { historyTable, staleWorkerNotices } from './job-history.js';
-import { detailsOf, errorText, headlineOf, isEndOfOutput, jobAddress, jobPath, jobsAddress, nameOf, runTime } from './job-text.js';
+import { detailsOf, errorText, headlineOf, isEndOfOutput, jobAddress, jobPath, jobsAddress, nameOf, plainLines, runTime } from './job-text.js';
 import { logViewer } from './log-viewer.js';
 import { keep, remember } from './page-state.js';
 import { rerunsNotice } from './reruns.js';
@@ -68,6 +68,7 @@ export async function jobPage(id, { later, attempt }) {
       card('Attempts', attemptsTable(job, history.events)),
       dependencies,
       card('History', historyTable(job, history)),
+      summaryCard(job),
       h('div', { class: 'columns' }, job.payload && card('Payload', code(job.payload)), resultCard(job)),
       statement && card('Attestation', statement, attestationDownload(job)),
     ],
@@ -131,6 +132,19 @@ function logCard(job, shown) {
   };
   const log = view.isOpen || !isInBox ? logViewer(job, shown) : h('p', {}, button('Show the whole log', open));
   return card('Log', log, views.length > 1 && tabs('Attempt', views));
+}
+
+/** Offers the whole summary if the failure box or the details show only a part. @param {Job} job */
+function summaryCard(job) {
+  const summary = plainLines(job.summary ?? '').join('\n');
+  const isShown = (job.outcome === 'failed' ? detailsOf(job) : headlineOf(job)).includes(summary.trim());
+  return (
+    !isShown &&
+    card(
+      'Summary',
+      keep('summary', () => h('details', {}, h('summary', {}, 'Show the whole summary'), code(summary))),
+    )
+  );
 }
 
 /** The failure box already shows the tests of a failed job, so that result is collapsed. @param {Job} job */

@@ -11,7 +11,7 @@ import { formatSearch } from './job-filters.js';
 import { JobFinder } from './job-finder.js';
 import { describe, gatedCommit, onlyMatch, queryOf, requestsOf } from './job-query.js';
 import { searchBox } from './job-search.js';
-import { jobLink, jobsAddress, listLine, nameOf, runTime } from './job-text.js';
+import { jobLink, jobsAddress, labelValue, listLine, nameOf, runTime } from './job-text.js';
 import { jobsActions } from './operate.js';
 import { remember } from './page-state.js';
 import { statusBadge, statusOf } from './status.js';
@@ -210,9 +210,10 @@ const cells = (job) => [
   link(job.queue, 'queues', job.queue),
   job.labels
     ?.filter((label) => !INTERNAL_LABEL.test(label))
-    .map((label) =>
-      h('a', { class: 'label', title: label, href: jobsAddress({ labels: label }) }, label.replace(/(=[0-9a-f]{7})[0-9a-f]{33,}$/, '$1')),
-    ),
+    .map((label) => h('a', { class: 'label', title: label, href: jobsAddress({ labels: label }) }, shortLabel(job, label))),
   duration(runTime(job)),
   when(job.created_at),
 ];
+
+/** Only the commit of a gate is shortened, because the search finds short commits through gates. @type {(job: Job, label: string) => string} */
+const shortLabel = (job, label) => (labelValue(job, 'gate') ? label.replace(/^(commit=[0-9a-f]{7})[0-9a-f]{33,}$/, '$1') : label);

@@ -2,7 +2,7 @@
 /** @import { Job } from './types.js' */
 import { get } from './api.js';
 import { h, when } from './elements.js';
-import { jobAddress } from './job-text.js';
+import { jobAddress, labelValue } from './job-text.js';
 import { statusBadge, statusOf } from './status.js';
 import { notice } from './widgets.js';
 
@@ -50,8 +50,20 @@ export async function withoutFixed(queue, failures) {
   const passes = reruns.filter((job) => job.rerun_of && job.outcome === 'passed');
   /** @type {(pass: Job, failure: Job) => boolean} */
   const fixes = (pass, failure) => rootOf(pass.job_id) === rootOf(failure.job_id) && Date.parse(pass.created_at) >= Date.parse(failure.created_at);
-  return failures.filter((failure) => !passes.some((pass) => fixes(pass, failure)));
+  const unfixed = failures.filter((failure) => !passes.some((pass) => fixes(pass, failure)));
+  if (!unfixed.some((failure) => labelValue(failure, 'gate'))) {
+    return unfixed;
+  }
+  const { jobs: gatePasses } = await newestJobs({ queue, labels: 'source=gate', outcome: 'passed', created_after });
+  return unfixed.filter((failure) => !gatePasses.some((pass) => replacesInGate(pass, failure)));
 }
+
+/** If a check's dependencies have changed, its gate reruns it as a new job instead of a copy. @type {(later: Job, job: Job) => boolean} */
+const replacesInGate = (later, job) =>
+  later.name === job.name &&
+  labelValue(job, 'gate') !== undefined &&
+  labelValue(later, 'gate') === labelValue(job, 'gate') &&
+  Date.parse(later.created_at) >= Date.parse(job.created_at);
 
 /** Links to the job's reruns, and to their reruns. @param {Job} job */
 export async function rerunsNotice(job) {

@@ -64,6 +64,31 @@ final class ProblemsTest {
   }
 
   @Test
+  void later_pass_fixes_only_the_same_check_of_the_same_gate() {
+    String labels = "\"labels\": [\"source=gate\", \"gate=%s\"]";
+    complete(api.aClaimedJob("w", "\"name\": \"unit\"", labels.formatted("a")), "failed");
+    complete(api.aClaimedJob("w", "\"name\": \"unit\"", labels.formatted("b")), "passed");
+    complete(api.aClaimedJob("w", "\"name\": \"lint\"", labels.formatted("a")), "passed");
+    open("queues");
+    assertThat(browser.text(".problems")).contains("1 failed check in q");
+
+    complete(api.aClaimedJob("w", "\"name\": \"unit\"", labels.formatted("a")), "passed");
+
+    browser.awaitText("No problems");
+  }
+
+  @Test
+  void whole_summary_of_a_job_can_be_expanded() {
+    String id = api.aClaimedJob("w");
+    api.call("complete", id, "w", "\"outcome\": \"passed\"", "\"summary\": \"12 rows imported\\ndone\"").ok();
+    open("jobs/" + id);
+
+    browser.script("document.querySelectorAll('details').forEach((each) => each.open = true)");
+
+    assertThat(browser.text()).contains("12 rows imported\ndone");
+  }
+
+  @Test
   void rerun_fixes_a_dead_job_and_a_dead_letter_queue_needs_no_worker() throws IOException {
     api.patch("/v1/queues/q", "{\"dead_letter_queue\": \"graveyard\"}").ok();
     String dead = api.aClaimedJob("w");

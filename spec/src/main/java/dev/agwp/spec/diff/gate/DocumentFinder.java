@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 
@@ -29,7 +28,7 @@ final class DocumentFinder {
   private final String base;
   private final GitBatch git;
   private final GitFiles baseFiles;
-  private final SortedSet<String> files = new TreeSet<>();
+  private final Set<String> files = new TreeSet<>();
 
   /** A document to compare. The two paths differ only if it moved. */
   record Selected(String path, String basePath, Status status) {}
@@ -51,7 +50,7 @@ final class DocumentFinder {
   static List<Selected> find(Path directory, String base, List<String> patterns) throws IOException {
     try (GitBatch git = new GitBatch(directory)) {
       DocumentFinder finder = new DocumentFinder(directory, base, git);
-      SortedSet<String> paths = new TreeSet<>();
+      Set<String> paths = new TreeSet<>();
       for (String pattern : patterns) {
         List<String> matches = finder.matches(new DocumentPattern(directory, pattern));
         if (matches.isEmpty()) {
@@ -99,7 +98,7 @@ final class DocumentFinder {
 
   /** New paths by old path. Searches the whole repository, because a pattern may match only one end of a move. */
   private Map<String, String> moves(Set<String> selected) throws IOException {
-    SortedSet<String> candidates = new TreeSet<>(selected);
+    Set<String> candidates = new TreeSet<>(selected);
     files.stream().filter(RootDocument::isYamlOrJson).forEach(candidates::add);
     List<RootDocument> removed = new ArrayList<>();
     List<RootDocument> added = new ArrayList<>();
