@@ -44,7 +44,7 @@ final class CommandJarTest {
     String job = run("jobs", "enqueue", "alone", "{\"priority\": 3}").orThrow().strip();
 
     assertThat(run("jobs", "show", job, "--json").orThrow()).contains("\"priority\":3");
-    assertThat(run("audit", "list").orThrow()).startsWith("AT ");
+    assertThat(run("audit", "list").orThrow()).startsWith("TIME ");
     assertThat(run("doctor").orThrow()).containsPattern("ok +server");
     assertThat(run("queues", "pause", "typo").output()).contains("See agwp jobs list");
     assertThat(run("queues", "--db", "jdbc:sqlite:agwp.db").output()).endsWith("See agwp queues --help.\n");

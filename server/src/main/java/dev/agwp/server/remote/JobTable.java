@@ -14,7 +14,7 @@ final class JobTable {
   private static final int MAX_DETAILS_WIDTH = 100;
   private static final String COMMIT_SUBJECT = "gitCommit:";
   /** ag-worker appends this to a check's output. In a narrow column, it would displace the error. */
-  private static final Pattern EXIT_NOTICE = Pattern.compile(" The script exited with status \\d+\\.$");
+  private static final Pattern EXIT_NOTICE = Pattern.compile("\\sThe script exited with status \\d+\\..*$");
 
   private JobTable() {}
 
@@ -46,8 +46,8 @@ final class JobTable {
   }
 
   private static String endOf(String output) {
-    String text = LogPrinter.plainText(output).strip().replaceAll("\\s+", " ");
-    return Table.endOf(EXIT_NOTICE.matcher(text).replaceFirst(""), MAX_DETAILS_WIDTH);
+    String text = EXIT_NOTICE.matcher(LogPrinter.plainText(output).strip()).replaceFirst("");
+    return Table.endOf(text.strip().replaceAll("\\s+", " "), MAX_DETAILS_WIDTH);
   }
 
   private static String commit(JsonNode job) {

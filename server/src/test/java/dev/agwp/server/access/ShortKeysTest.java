@@ -44,7 +44,7 @@ final class ShortKeysTest {
       await().ignoreExceptions().until(() -> keys.of(ANY).size() == 3);
 
       assertThat(log.lines()).map(ILoggingEvent::getFormattedMessage).filteredOn(line -> line.contains(" bits"))
-          .singleElement().asString().contains("the kid old has 1024 bits");
+          .singleElement().asString().contains("the kid old has only 1024 bits");
     }
   }
 }

@@ -117,7 +117,8 @@ final class FindingJobsTest {
   @Test
   void list_shows_failed_tests_or_the_end_of_the_output_and_a_payload_preview() {
     completed("\"summary\": \"ok\", \"result\": {\"tests\": {\"total\": 121, \"failed\": 1, \"failures\": [{\"name\": \"total\"}]}}");
-    completed("\"summary\": \"first\\n" + "\\u001b[32mok\\u001b[0m\\n".repeat(100) + "no such file\\n\\nThe script exited with status 1.\"");
+    completed("\"summary\": \"first\\n" + "\\u001b[32mok\\u001b[0m\\n".repeat(100) + "no such file\\n\\n"
+        + "The script exited with status 1. It saw only its inputs: docs.\"");
     call("jobs", "enqueue", "imports", "{\"payload\": {\"path\": \"a.csv\"}}");
 
     assertThat(call("jobs", "list").out()).contains("  total (1 of 121 tests failed)\n", " ok ok no such file\n", "  {\"path\":\"a.csv\"}  ")

@@ -12,7 +12,13 @@ export async function audit(_, { text = '' }) {
     .slice(-SHOWN_MAX)
     .reverse();
   const rows = found.map((event) => [kindOf(event), when(event.at), who(event), where(event), more(event)]);
-  const columns = ['Event', 'Time', 'Caller', { label: 'Subject', kind: 'text' }, { label: 'Details', kind: 'text' }];
+  const columns = [
+    { label: 'Event', kind: 'short' },
+    'Time',
+    { label: 'Caller', kind: 'short' },
+    { label: 'Subject', kind: 'text' },
+    { label: 'Details', kind: 'text' },
+  ];
   return {
     title: 'Audit log',
     content: [

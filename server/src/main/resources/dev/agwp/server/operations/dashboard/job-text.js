@@ -8,6 +8,8 @@ const HEADLINE_CHARS_MAX = 200;
 const PREVIEW_CHARS_MAX = 80;
 /** With these reasons, ag-worker sends the end of the output as the error message. */
 const COMMAND_ENDED = /^(exit_status|killed_by_signal)_\d+$/;
+/** ag-worker appends this line to the output of a check. */
+const EXIT_NOTICE = /^The script exited with status \d+\./;
 /** Matches "1 failed" and "AssertionError", but not a stack frame. */
 const REPORTS_FAILURE = /^(?!\s+at ).*(\bfail(ed|ures?)?|error|exception)\b/i;
 
@@ -45,7 +47,8 @@ function endOf(output) {
 /** Returns the last line that reports a failure, or else the last line. @param {string} output */
 function failureLine(output) {
   const lines = plainLines(output).slice(-OUTPUT_LINES_MAX).reverse();
-  return lines.find((line) => REPORTS_FAILURE.test(line)) ?? lines[0];
+  const ofScript = lines.filter((line) => line && !EXIT_NOTICE.test(line));
+  return ofScript.find((line) => REPORTS_FAILURE.test(line)) ?? ofScript[0] ?? lines[0];
 }
 
 /** @type {(text: string, charsMax: number) => string} */

@@ -57,7 +57,9 @@ final class DashboardPermissionsTest {
 
     for (String page : List.of("gates/" + gate.commit(), "jobs/" + job, "jobs?state=queued", "schedules", "queues/q")) {
       browser.page(page);
-      assertThat(browser.count(".actions button")).as(page).isPositive().isEqualTo(browser.count(".actions button[aria-disabled=true]"));
+      // Showing a log needs no further scope.
+      assertThat(browser.count(".actions button:not([id^=toggle-log])")).as(page).isPositive()
+          .isEqualTo(browser.count(".actions button[aria-disabled=true]"));
     }
     browser.click("Pause");
     assertThat(browser.told()).isEqualTo("“Pause” needs a token with the scope operate. Yours has: read.");

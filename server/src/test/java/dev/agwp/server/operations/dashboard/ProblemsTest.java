@@ -78,9 +78,19 @@ final class ProblemsTest {
   }
 
   @Test
+  void list_shows_the_last_line_of_the_script_instead_of_the_workers_notice() {
+    api.post("/v1/jobs/" + api.aClaimedJob("w") + "/complete", """
+        {"worker": "w", "outcome": "failed", "summary": "teh: misspelled\\n\\nThe script exited with status 1. It saw only its inputs."}""").ok();
+
+    open("jobs");
+
+    assertThat(browser.text(".jobs")).contains("teh: misspelled").doesNotContain("The script exited");
+  }
+
+  @Test
   void whole_summary_of_a_job_can_be_expanded() {
     String id = api.aClaimedJob("w");
-    api.call("complete", id, "w", "\"outcome\": \"passed\"", "\"summary\": \"12 rows imported\\ndone\"").ok();
+    api.call("complete", id, "w", "\"summary\": \"12 rows imported\\ndone\"").ok();
     open("jobs/" + id);
 
     browser.script("document.querySelectorAll('details').forEach((each) => each.open = true)");
