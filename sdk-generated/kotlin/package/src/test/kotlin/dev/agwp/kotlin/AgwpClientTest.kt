@@ -61,7 +61,7 @@ class AgwpClientTest {
 
       val failed = assertThrows<NoAnswerException> { AgwpClient(cache.url).countJobsAll().take(2).collect { seen += it.value } }
 
-      assertTrue("the same page came again" in failed.message.orEmpty(), failed.message)
+      assertTrue("the same page was returned twice" in failed.message.orEmpty(), failed.message)
       assertEquals(listOf("a"), seen)
     }
   }
