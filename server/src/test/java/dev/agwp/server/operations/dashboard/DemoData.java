@@ -47,9 +47,9 @@ final class DemoData {
     contestedJob = contested();
     shop.startCheckWorker("runner-1");
     shop.startCheckWorker("runner-3");
-    shop.gate("Ada Okafor", "Add tax to the cart total", "Math.round((net - discount) * 119) / 100", 0);
-    passedCommit = shop.gate("Ben Lindqvist", "Limit the discount to the price", "Math.round(Math.max(0, net - discount) * 119) / 100", 0);
-    failedCommit = shop.gate("Ada Okafor", "Apply discounts to gift cards", "Math.round(net * 119) / 100 - discount", 1);
+    shop.gate("shop-team", "Add tax to the cart total", "Math.round((net - discount) * 119) / 100", 0);
+    passedCommit = shop.gate("release-bot", "Limit the discount to the price", "Math.round(Math.max(0, net - discount) * 119) / 100", 0);
+    failedCommit = shop.gate("shop-team", "Apply discounts to gift cards", "Math.round(net * 119) / 100 - discount", 1);
     failedCommand = enqueueNightly("{\"suite\": \"cart\"}");
     shop.runOnce("nightly", "runner-1", DemoShop.TESTS, 1);
     crashedCommand = enqueueNightly("{\"suite\": \"cart\", \"report\": true}");
