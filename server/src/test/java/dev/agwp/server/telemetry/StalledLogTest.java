@@ -70,7 +70,7 @@ final class StalledLogTest {
     assertThat(dropped).isPositive();
     assertThat(log).filteredOn(line -> line.contains(LONG_PATH.substring(1) + " 404")).hasSize((int) (FILL_THE_BUFFER - dropped));
     long withThatOfTheMetrics = dropped + (log.stream().anyMatch(line -> line.contains("GET metrics")) ? 0 : 1);
-    assertThat(log).filteredOn(line -> line.contains("were dropped")).singleElement().asString().contains(" " + withThatOfTheMetrics + " lines");
+    assertThat(log).filteredOn(line -> line.contains("were dropped")).singleElement().asString().contains(" " + withThatOfTheMetrics + " log lines");
   }
 
   @Test
