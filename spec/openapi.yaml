@@ -127,14 +127,16 @@ paths:
         Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.
 
         `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if
-        such a job has the same queue and key, the call returns it, regardless of the other fields. Both return status 200 and store no job.
+        such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status
+        200 and store no job.
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
         permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0).
         invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
         payload_too_large: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
         already_exists: |
-          A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed` (since 1.10.0).
+          A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
+          unfinished job of another `type` has the `unique_key` (since 1.10.0).
         failed_precondition: |
           A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others (since 1.10.0).
       requestBody:
@@ -386,6 +388,16 @@ paths:
           schema:
             type: boolean
           example: true
+        - name: type
+          in: query
+          description: 'Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.'
+          x-since: 1.10.0
+          schema:
+            type: string
+            minLength: 1
+            maxLength: 256
+            pattern: '^[A-Za-z0-9._:-]+$'
+          example: mail.welcome
       responses:
         '200':
           description: A page of jobs.
@@ -420,7 +432,8 @@ paths:
         invalid_argument: A job has a malformed field; `errors` identifies it, for example `jobs[3].queue`. Nothing was stored.
         payload_too_large: A payload exceeds 256 KiB, or the body exceeds 4 MiB. Nothing was stored.
         already_exists: |
-          A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed` (since 1.10.0).
+          A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
+          unfinished job of another `type` has the `unique_key` (since 1.10.0).
         failed_precondition: |
           A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others (since 1.10.0).
       requestBody:
@@ -1960,12 +1973,12 @@ paths:
         - name: group_by
           in: query
           description: |
-            The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker` or `label`. With `label`, a job counts once for
-            each of its labels. Defaults to state.
+            The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker`, `label` or, since 1.10.0, `type`. With `label`, a
+            job counts once for each of its labels. Defaults to state.
           x-server-default: state
           schema:
             type: string
-            x-extensible-enum: [state, queue, outcome, error_reason, worker, label]
+            x-extensible-enum: [state, queue, outcome, error_reason, worker, label, type]
           example: error_reason
         - name: queue
           in: query
@@ -2143,6 +2156,16 @@ paths:
           schema:
             type: boolean
           example: true
+        - name: type
+          in: query
+          description: 'Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.'
+          x-since: 1.10.0
+          schema:
+            type: string
+            minLength: 1
+            maxLength: 256
+            pattern: '^[A-Za-z0-9._:-]+$'
+          example: mail.welcome
       responses:
         '200':
           description: A page of counts.
@@ -3682,6 +3705,11 @@ components:
           description: The `job_id` of the job whose step enqueued this job.
           x-protobuf-index: 51
           x-since: 1.10.0
+        type:
+          type: string
+          description: The kind of work, by which a worker selects the handler. Absent if the producer did not set it.
+          x-protobuf-index: 52
+          x-since: 1.10.0
       example:
         job_id: 019aeb3c-5a40-7c3e-9f0b-2f6b8f1d3c55
         queue: validate
@@ -3783,7 +3811,7 @@ components:
           maxLength: 256
           description: |
             A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that
-            job is returned instead.
+            job is returned instead. If both jobs have a `type` and the types differ, the call returns `already_exists`.
           x-protobuf-index: 6
         subject_digest:
           type: string
@@ -3996,6 +4024,18 @@ components:
 
             A server before 1.10.0 ignores this field and returns the job without it.
           x-protobuf-index: 26
+          x-since: 1.10.0
+        type:
+          type: string
+          minLength: 1
+          maxLength: 256
+          pattern: '^[A-Za-z0-9._:-]+$'
+          description: |
+            The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many
+            kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
+
+            A server before 1.10.0 ignores this field and returns the job without it.
+          x-protobuf-index: 27
           x-since: 1.10.0
       example:
         queue: validate
@@ -7061,6 +7101,16 @@ components:
           description: Only jobs in this state, 1 to 16 characters. Must be a state that `change` applies to, such as `dead` for `retry`.
           x-protobuf-index: 13
           x-since: 1.7.0
+        type:
+          type: string
+          minLength: 1
+          maxLength: 256
+          pattern: '^[A-Za-z0-9._:-]+$'
+          description: |
+            Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. A server before 1.10.0 rejects this field in JSON, but
+            ignores it in Protobuf and changes the jobs of every type.
+          x-protobuf-index: 14
+          x-since: 1.10.0
       example:
         change: retry
         queue: validate
@@ -7481,6 +7531,11 @@ components:
           description: |
             What a run does to the earlier unfinished jobs of the sequence; see EnqueueJobRequest. Later releases may add values.
           x-protobuf-index: 16
+          x-since: 1.10.0
+        type:
+          type: string
+          description: The kind of work, by which a worker selects the handler.
+          x-protobuf-index: 17
           x-since: 1.10.0
       example:
         queue: validate

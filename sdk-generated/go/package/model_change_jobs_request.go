@@ -32,6 +32,8 @@ type ChangeJobsRequest struct {
 	RequestId *string `json:"request_id,omitempty"`
 	// Only jobs in this state, 1 to 16 characters. Must be a state that `change` applies to, such as `dead` for `retry`.
 	State *string `json:"state,omitempty"`
+	// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. A server before 1.10.0 rejects this field in JSON, but ignores it in Protobuf and changes the jobs of every type.
+	Type *string `json:"type,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -54,6 +56,7 @@ func (m ChangeJobsRequest) plain() any {
 		DryRun        *bool         `json:"dry_run,omitempty"`
 		RequestId     *string       `json:"request_id,omitempty"`
 		State         *string       `json:"state,omitempty"`
+		Type          *string       `json:"type,omitempty"`
 	}{
 		Change:        m.Change,
 		Queue:         m.Queue,
@@ -68,6 +71,7 @@ func (m ChangeJobsRequest) plain() any {
 		DryRun:        m.DryRun,
 		RequestId:     m.RequestId,
 		State:         m.State,
+		Type:          m.Type,
 	}
 }
 

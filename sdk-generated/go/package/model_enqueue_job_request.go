@@ -16,7 +16,7 @@ type EnqueueJobRequest struct {
 	RunAt *time.Time `json:"run_at,omitempty"`
 	// How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
 	MaxAttempts *uint64 `json:"max_attempts,omitempty"`
-	// A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that job is returned instead.
+	// A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that job is returned instead. If both jobs have a `type` and the types differ, the call returns `already_exists`.
 	UniqueKey *string `json:"unique_key,omitempty"`
 	// The digest of the artifact to validate, as `sha256:` followed by 64 lower-case hex digits.
 	SubjectDigest *string `json:"subject_digest,omitempty"`
@@ -58,6 +58,8 @@ type EnqueueJobRequest struct {
 	StartBy *time.Time `json:"start_by,omitempty"`
 	// How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot be combined with it.  A server before 1.10.0 ignores this field and returns the job without it.
 	DelaySeconds *int32 `json:"delay_seconds,omitempty"`
+	// The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.  A server before 1.10.0 ignores this field and returns the job without it.
+	Type *string `json:"type,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -92,6 +94,7 @@ func (m EnqueueJobRequest) plain() any {
 		MaxDelaySeconds      *int32             `json:"max_delay_seconds,omitempty"`
 		StartBy              *time.Time         `json:"start_by,omitempty"`
 		DelaySeconds         *int32             `json:"delay_seconds,omitempty"`
+		Type                 *string            `json:"type,omitempty"`
 		Payload              *Object            `json:"payload,omitempty"`
 	}{
 		Queue:                m.Queue,
@@ -120,6 +123,7 @@ func (m EnqueueJobRequest) plain() any {
 		MaxDelaySeconds:      m.MaxDelaySeconds,
 		StartBy:              m.StartBy,
 		DelaySeconds:         m.DelaySeconds,
+		Type:                 m.Type,
 	}
 }
 

@@ -108,6 +108,8 @@ type Job struct {
 	DelaySeconds *int32 `json:"delay_seconds,omitempty"`
 	// The `job_id` of the job whose step enqueued this job.
 	ParentId *string `json:"parent_id,omitempty"`
+	// The kind of work, by which a worker selects the handler. Absent if the producer did not set it.
+	Type *string `json:"type,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -166,6 +168,7 @@ func (m Job) plain() any {
 		StartBy              *time.Time `json:"start_by,omitempty"`
 		DelaySeconds         *int32     `json:"delay_seconds,omitempty"`
 		ParentId             *string    `json:"parent_id,omitempty"`
+		Type                 *string    `json:"type,omitempty"`
 		Payload              *Object    `json:"payload,omitempty"`
 		Result               *Object    `json:"result,omitempty"`
 	}{
@@ -220,6 +223,7 @@ func (m Job) plain() any {
 		StartBy:              m.StartBy,
 		DelaySeconds:         m.DelaySeconds,
 		ParentId:             m.ParentId,
+		Type:                 m.Type,
 	}
 }
 

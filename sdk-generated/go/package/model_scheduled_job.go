@@ -36,6 +36,8 @@ type ScheduledJob struct {
 	SequenceKey *string `json:"sequence_key,omitempty"`
 	// What a run does to the earlier unfinished jobs of the sequence; see EnqueueJobRequest. Later releases may add values.
 	SequenceMode *string `json:"sequence_mode,omitempty"`
+	// The kind of work, by which a worker selects the handler.
+	Type *string `json:"type,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -60,6 +62,7 @@ func (m ScheduledJob) plain() any {
 		Subject              *string `json:"subject,omitempty"`
 		SequenceKey          *string `json:"sequence_key,omitempty"`
 		SequenceMode         *string `json:"sequence_mode,omitempty"`
+		Type                 *string `json:"type,omitempty"`
 		Payload              *Object `json:"payload,omitempty"`
 	}{
 		Queue:                m.Queue,
@@ -78,6 +81,7 @@ func (m ScheduledJob) plain() any {
 		Subject:              m.Subject,
 		SequenceKey:          m.SequenceKey,
 		SequenceMode:         m.SequenceMode,
+		Type:                 m.Type,
 	}
 }
 

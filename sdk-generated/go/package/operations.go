@@ -741,7 +741,7 @@ func (c *Client) CompleteJobsWith(ctx context.Context, request CompleteJobsReque
 
 // CountJobsQuery holds the parameters of CountJobs; nil fields are not sent.
 type CountJobsQuery struct {
-	// The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker` or `label`. With `label`, a job counts once for each of its labels. Defaults to state.
+	// The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker`, `label` or, since 1.10.0, `type`. With `label`, a job counts once for each of its labels. Defaults to state.
 	GroupBy *string `json:"group_by,omitempty"`
 	// Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
 	Queue *string `json:"queue,omitempty"`
@@ -781,6 +781,8 @@ type CountJobsQuery struct {
 	RerunOf *string `json:"rerun_of,omitempty"`
 	// If true, only copies that rerunJob made. If false, only other jobs. Ignored by servers before 1.10.0.
 	IsRerun *bool `json:"is_rerun,omitempty"`
+	// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Ignored by servers before 1.10.0.
+	Type *string `json:"type,omitempty"`
 }
 
 /*
@@ -823,7 +825,8 @@ EnqueueJob: Enqueue a job.
 Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.
 
 `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if
-such a job has the same queue and key, the call returns it, regardless of the other fields. Both return status 200 and store no job.
+such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status
+200 and store no job.
 
 If the response is lost, the request is retried only if it sets unique_key or request_id.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
@@ -837,7 +840,8 @@ or one of these:
 
   - payload_too_large: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
 
-  - already_exists: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed` (since 1.10.0).
+  - already_exists: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
+    unfinished job of another `type` has the `unique_key` (since 1.10.0).
 
   - failed_precondition: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others (since 1.10.0).
 */
@@ -870,7 +874,8 @@ or one of these:
 
   - payload_too_large: A payload exceeds 256 KiB, or the body exceeds 4 MiB. Nothing was stored.
 
-  - already_exists: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed` (since 1.10.0).
+  - already_exists: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
+    unfinished job of another `type` has the `unique_key` (since 1.10.0).
 
   - failed_precondition: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others (since 1.10.0).
 */
@@ -1177,6 +1182,8 @@ type ListJobsQuery struct {
 	RerunOf *string `json:"rerun_of,omitempty"`
 	// If true, only copies that rerunJob made. If false, only other jobs. Ignored by servers before 1.10.0.
 	IsRerun *bool `json:"is_rerun,omitempty"`
+	// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Ignored by servers before 1.10.0.
+	Type *string `json:"type,omitempty"`
 }
 
 /*

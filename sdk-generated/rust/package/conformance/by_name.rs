@@ -136,6 +136,7 @@ pub(crate) async fn call(client: &Client, order: &Order) -> Told {
             let call = order.with::<_, String>(call, "name_contains", |call, value| call.name_contains(value))?;
             let call = order.with::<_, String>(call, "rerun_of", |call, value| call.rerun_of(value))?;
             let call = order.with::<_, bool>(call, "is_rerun", |call, value| call.is_rerun(value))?;
+            let call = order.with::<_, String>(call, "type", |call, value| call.r#type(value))?;
             json(&call.await?)
         }
         "enqueueJob" => {
@@ -205,6 +206,7 @@ pub(crate) async fn call(client: &Client, order: &Order) -> Told {
             let call = order.with::<_, String>(call, "name_contains", |call, value| call.name_contains(value))?;
             let call = order.with::<_, String>(call, "rerun_of", |call, value| call.rerun_of(value))?;
             let call = order.with::<_, bool>(call, "is_rerun", |call, value| call.is_rerun(value))?;
+            let call = order.with::<_, String>(call, "type", |call, value| call.r#type(value))?;
             json(&call.await?)
         }
         "releaseJob" => {

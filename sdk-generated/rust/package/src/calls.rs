@@ -622,7 +622,8 @@ state in one call, use getQueue.
     #[doc = r##"Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.
 
 `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if
-such a job has the same queue and key, the call returns it, regardless of the other fields. Both return status 200 and store no job.
+such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status
+200 and store no job.
 "##]
     ///
     /// If the response is lost, the request is retried only if it sets `unique_key` or `request_id`.
@@ -636,7 +637,8 @@ such a job has the same queue and key, the call returns it, regardless of the ot
     #[doc = r##"- `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0)."##]
     #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field."##]
     #[doc = r##"- `payload_too_large`: The payload exceeds 256 KiB, or the body exceeds 4 MiB."##]
-    #[doc = r##"- `already_exists`: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed` (since 1.10.0).
+    #[doc = r##"- `already_exists`: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
+    unfinished job of another `type` has the `unique_key` (since 1.10.0).
     "##]
     #[doc = r##"- `failed_precondition`: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others (since 1.10.0).
     "##]
@@ -663,7 +665,8 @@ call idempotent, give every job a `request_id` (since 1.10.0).
     #[doc = r##"- `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0)."##]
     #[doc = r##"- `invalid_argument`: A job has a malformed field; `errors` identifies it, for example `jobs[3].queue`. Nothing was stored."##]
     #[doc = r##"- `payload_too_large`: A payload exceeds 256 KiB, or the body exceeds 4 MiB. Nothing was stored."##]
-    #[doc = r##"- `already_exists`: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed` (since 1.10.0).
+    #[doc = r##"- `already_exists`: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
+    unfinished job of another `type` has the `unique_key` (since 1.10.0).
     "##]
     #[doc = r##"- `failed_precondition`: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others (since 1.10.0).
     "##]
@@ -2277,7 +2280,7 @@ impl IntoFuture for CompleteJobs {
 pub struct CountJobs(Call);
 
 impl CountJobs {
-    /// The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker` or `label`. With `label`, a job counts once for each of its labels. Defaults to state.
+    /// The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker`, `label` or, since 1.10.0, `type`. With `label`, a job counts once for each of its labels. Defaults to state.
     pub fn group_by(self, group_by: impl Into<String>) -> Self {
         Self(self.0.parameter("group_by", [group_by.into()]))
     }
@@ -2375,6 +2378,11 @@ impl CountJobs {
     /// If true, only copies that rerunJob made. If false, only other jobs. Ignored by servers before 1.10.0.
     pub fn is_rerun(self, is_rerun: bool) -> Self {
         Self(self.0.parameter("is_rerun", [is_rerun.to_string()]))
+    }
+
+    /// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Ignored by servers before 1.10.0.
+    pub fn r#type(self, r#type: impl Into<String>) -> Self {
+        Self(self.0.parameter("type", [r#type.into()]))
     }
 
     /// Streams all items, fetching pages on demand.
@@ -2816,6 +2824,11 @@ impl ListJobs {
     /// If true, only copies that rerunJob made. If false, only other jobs. Ignored by servers before 1.10.0.
     pub fn is_rerun(self, is_rerun: bool) -> Self {
         Self(self.0.parameter("is_rerun", [is_rerun.to_string()]))
+    }
+
+    /// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Ignored by servers before 1.10.0.
+    pub fn r#type(self, r#type: impl Into<String>) -> Self {
+        Self(self.0.parameter("type", [r#type.into()]))
     }
 
     /// Streams all items, fetching pages on demand.

@@ -484,6 +484,9 @@ pub struct ChangeJobsRequest {
     /// Only jobs in this state, 1 to 16 characters. Must be a state that `change` applies to, such as `dead` for `retry`.
     #[serde(rename = "state", default, skip_serializing_if = "Option::is_none")]
     pub state: Option<String>,
+    /// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. A server before 1.10.0 rejects this field in JSON, but ignores it in Protobuf and changes the jobs of every type.
+    #[serde(rename = "type", default, skip_serializing_if = "Option::is_none")]
+    pub r#type: Option<String>,
 }
 
 impl ChangeJobsRequest {
@@ -504,6 +507,7 @@ impl ChangeJobsRequest {
             dry_run: None,
             request_id: None,
             state: None,
+            r#type: None,
         }
     }
 
@@ -588,6 +592,13 @@ impl ChangeJobsRequest {
     #[must_use]
     pub fn state(mut self, state: impl Into<String>) -> Self {
         self.state = Some(state.into());
+        self
+    }
+
+    /// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. A server before 1.10.0 rejects this field in JSON, but ignores it in Protobuf and changes the jobs of every type.
+    #[must_use]
+    pub fn r#type(mut self, r#type: impl Into<String>) -> Self {
+        self.r#type = Some(r#type.into());
         self
     }
 }
@@ -1019,7 +1030,7 @@ pub struct EnqueueJobRequest {
     /// How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
     #[serde(rename = "max_attempts", default, skip_serializing_if = "Option::is_none")]
     pub max_attempts: Option<u64>,
-    /// A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that job is returned instead.
+    /// A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that job is returned instead. If both jobs have a `type` and the types differ, the call returns `already_exists`.
     #[serde(rename = "unique_key", default, skip_serializing_if = "Option::is_none")]
     pub unique_key: Option<String>,
     /// The digest of the artifact to validate, as `sha256:` followed by 64 lower-case hex digits.
@@ -1082,6 +1093,9 @@ pub struct EnqueueJobRequest {
     /// How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot be combined with it.  A server before 1.10.0 ignores this field and returns the job without it.
     #[serde(rename = "delay_seconds", default, skip_serializing_if = "Option::is_none")]
     pub delay_seconds: Option<i32>,
+    /// The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.  A server before 1.10.0 ignores this field and returns the job without it.
+    #[serde(rename = "type", default, skip_serializing_if = "Option::is_none")]
+    pub r#type: Option<String>,
 }
 
 impl EnqueueJobRequest {
@@ -1115,6 +1129,7 @@ impl EnqueueJobRequest {
             max_delay_seconds: None,
             start_by: None,
             delay_seconds: None,
+            r#type: None,
         }
     }
 
@@ -1146,7 +1161,7 @@ impl EnqueueJobRequest {
         self
     }
 
-    /// A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that job is returned instead.
+    /// A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that job is returned instead. If both jobs have a `type` and the types differ, the call returns `already_exists`.
     #[must_use]
     pub fn unique_key(mut self, unique_key: impl Into<String>) -> Self {
         self.unique_key = Some(unique_key.into());
@@ -1290,6 +1305,13 @@ impl EnqueueJobRequest {
     #[must_use]
     pub fn delay_seconds(mut self, delay_seconds: i32) -> Self {
         self.delay_seconds = Some(delay_seconds);
+        self
+    }
+
+    /// The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.  A server before 1.10.0 ignores this field and returns the job without it.
+    #[must_use]
+    pub fn r#type(mut self, r#type: impl Into<String>) -> Self {
+        self.r#type = Some(r#type.into());
         self
     }
 }
@@ -2284,6 +2306,9 @@ pub struct Job {
     /// The `job_id` of the job whose step enqueued this job.
     #[serde(rename = "parent_id", default, skip_serializing_if = "Option::is_none")]
     pub parent_id: Option<String>,
+    /// The kind of work, by which a worker selects the handler. Absent if the producer did not set it.
+    #[serde(rename = "type", default, skip_serializing_if = "Option::is_none")]
+    pub r#type: Option<String>,
     /// Fields from a newer server that this SDK does not know.
     #[serde(flatten)]
     pub unknown_fields: serde_json::Map<String, serde_json::Value>,
@@ -3381,6 +3406,9 @@ pub struct ScheduledJob {
     /// What a run does to the earlier unfinished jobs of the sequence; see EnqueueJobRequest. Later releases may add values.
     #[serde(rename = "sequence_mode", default, skip_serializing_if = "Option::is_none")]
     pub sequence_mode: Option<SequenceMode>,
+    /// The kind of work, by which a worker selects the handler.
+    #[serde(rename = "type", default, skip_serializing_if = "Option::is_none")]
+    pub r#type: Option<String>,
     /// Fields from a newer server that this SDK does not know.
     #[serde(flatten)]
     pub unknown_fields: serde_json::Map<String, serde_json::Value>,

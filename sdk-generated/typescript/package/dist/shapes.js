@@ -99,6 +99,7 @@ export const SHAPES = {
         dryRun: {},
         requestId: { madeByClient: true, },
         state: {},
+        type: {},
     },
     ClaimJobRequest: {
         queues: { required: true, list: true, },
@@ -178,6 +179,7 @@ export const SHAPES = {
         maxDelaySeconds: {},
         startBy: {},
         delaySeconds: {},
+        type: {},
     },
     EnqueueJobsRequest: {
         jobs: { required: true, of: 'EnqueueJobRequest', list: true, },
@@ -372,6 +374,7 @@ export const SHAPES = {
         startBy: {},
         delaySeconds: {},
         parentId: {},
+        type: {},
     },
     JobChange: {
         jobChangeId: { required: true, },
@@ -618,6 +621,7 @@ export const SHAPES = {
         subject: {},
         sequenceKey: {},
         sequenceMode: {},
+        type: {},
     },
     Step: {
         name: { required: true, },

@@ -770,7 +770,7 @@ export class Operations {
       response: 'CountJobsResponse',
       request: (parameters) => new apis.JobsApi().countJobsRequestOpts(parameters),
       path: { },
-      parameters: { groupBy: { }, queue: { }, state: { }, pageToken: { }, labels: { }, worker: { }, outcome: { }, errorReason: { }, text: { }, createdAfter: { }, createdBefore: { }, name: { }, uniqueKey: { }, concurrencyKey: { }, sequenceKey: { }, idSuffix: { }, parentId: { }, nameContains: { }, rerunOf: { }, isRerun: { }, },
+      parameters: { groupBy: { }, queue: { }, state: { }, pageToken: { }, labels: { }, worker: { }, outcome: { }, errorReason: { }, text: { }, createdAfter: { }, createdBefore: { }, name: { }, uniqueKey: { }, concurrencyKey: { }, sequenceKey: { }, idSuffix: { }, parentId: { }, nameContains: { }, rerunOf: { }, isRerun: { }, type: { }, },
       query,
       options,
     }, messages.CountJobsResponseFromJSON, page);
@@ -782,7 +782,8 @@ export class Operations {
      * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.
      *
      * `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if
-     * such a job has the same queue and key, the call returns it, regardless of the other fields. Both return status 200 and store no job.
+     * such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status
+     * 200 and store no job.
      *
      *
      * If the response is lost, the request is retried only if it sets `unique_key` or `request_id`.
@@ -793,7 +794,8 @@ export class Operations {
      * - `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0).
      * - `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
      * - `payload_too_large`: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
-     * - `already_exists`: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed` (since 1.10.0).
+     * - `already_exists`: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
+     * unfinished job of another `type` has the `unique_key` (since 1.10.0).
      *
      * - `failed_precondition`: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others (since 1.10.0).
      *
@@ -828,7 +830,8 @@ export class Operations {
      * - `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0).
      * - `invalid_argument`: A job has a malformed field; `errors` identifies it, for example `jobs[3].queue`. Nothing was stored.
      * - `payload_too_large`: A payload exceeds 256 KiB, or the body exceeds 4 MiB. Nothing was stored.
-     * - `already_exists`: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed` (since 1.10.0).
+     * - `already_exists`: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
+     * unfinished job of another `type` has the `unique_key` (since 1.10.0).
      *
      * - `failed_precondition`: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others (since 1.10.0).
      *
@@ -1125,7 +1128,7 @@ export class Operations {
       response: 'ListJobsResponse',
       request: (parameters) => new apis.JobsApi().listJobsRequestOpts(parameters),
       path: { },
-      parameters: { queue: { }, state: { }, pageSize: { }, pageToken: { }, labels: { }, worker: { }, outcome: { }, errorReason: { }, text: { }, createdAfter: { }, createdBefore: { }, name: { }, uniqueKey: { }, concurrencyKey: { }, sequenceKey: { }, idSuffix: { }, parentId: { }, nameContains: { }, rerunOf: { }, isRerun: { }, },
+      parameters: { queue: { }, state: { }, pageSize: { }, pageToken: { }, labels: { }, worker: { }, outcome: { }, errorReason: { }, text: { }, createdAfter: { }, createdBefore: { }, name: { }, uniqueKey: { }, concurrencyKey: { }, sequenceKey: { }, idSuffix: { }, parentId: { }, nameContains: { }, rerunOf: { }, isRerun: { }, type: { }, },
       query,
       options,
     }, messages.ListJobsResponseFromJSON, page);

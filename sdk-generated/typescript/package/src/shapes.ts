@@ -101,6 +101,7 @@ export const SHAPES: Record<string, Shape> = {
     dryRun: { },
     requestId: { madeByClient: true, },
     state: { },
+    type: { },
   },
   ClaimJobRequest: {
     queues: { required: true, list: true, },
@@ -180,6 +181,7 @@ export const SHAPES: Record<string, Shape> = {
     maxDelaySeconds: { },
     startBy: { },
     delaySeconds: { },
+    type: { },
   },
   EnqueueJobsRequest: {
     jobs: { required: true, of: 'EnqueueJobRequest', list: true, },
@@ -374,6 +376,7 @@ export const SHAPES: Record<string, Shape> = {
     startBy: { },
     delaySeconds: { },
     parentId: { },
+    type: { },
   },
   JobChange: {
     jobChangeId: { required: true, },
@@ -620,6 +623,7 @@ export const SHAPES: Record<string, Shape> = {
     subject: { },
     sequenceKey: { },
     sequenceMode: { },
+    type: { },
   },
   Step: {
     name: { required: true, },

@@ -219,8 +219,8 @@ export interface ListIntegrationsQuery {
 /** The parameters of countJobs. */
 export interface CountJobsQuery {
     /**
-     * The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker` or `label`. With `label`, a job counts once for
-     * each of its labels. Defaults to state.
+     * The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker`, `label` or, since 1.10.0, `type`. With `label`, a
+     * job counts once for each of its labels. Defaults to state.
      *
      */
     groupBy?: string;
@@ -322,6 +322,11 @@ export interface CountJobsQuery {
      * Ignored by servers before 1.10.0.
      */
     isRerun?: boolean;
+    /**
+     * Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
+     * Ignored by servers before 1.10.0.
+     */
+    type?: string;
 }
 
 /** The parameters of getJob. */
@@ -474,6 +479,11 @@ export interface ListJobsQuery {
      * Ignored by servers before 1.10.0.
      */
     isRerun?: boolean;
+    /**
+     * Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
+     * Ignored by servers before 1.10.0.
+     */
+    type?: string;
 }
 
 /** The parameters of listLeases. */

@@ -778,6 +778,7 @@ class AsyncOperations:
         dry_run: Optional[bool] = None,
         request_id: Optional[str] = None,
         state: Optional[str] = None,
+        type: Optional[str] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> agwp.JobChange: ...
@@ -826,6 +827,9 @@ class AsyncOperations:
             dry_run: If true, counts the matching jobs and changes nothing. Defaults to false.
             request_id: An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
             state: Only jobs in this state, 1 to 16 characters. Must be a state that `change` applies to, such as `dead` for `retry`.
+            type: Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. A server before 1.10.0 rejects this field in JSON, but
+                ignores it in Protobuf and changes the jobs of every type.
+
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
@@ -1175,6 +1179,7 @@ class AsyncOperations:
         name_contains: Optional[str] = None,
         rerun_of: Optional[str] = None,
         is_rerun: Optional[bool] = None,
+        type: Optional[str] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> AsyncPages[agwp.CountJobsResponse, agwp.JobGroup]:
@@ -1190,8 +1195,8 @@ class AsyncOperations:
         Requires server 1.7.0 or later.
 
         Args:
-            group_by: The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker` or `label`. With `label`, a job counts once for
-                each of its labels. Defaults to state.
+            group_by: The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker`, `label` or, since 1.10.0, `type`. With `label`, a
+                job counts once for each of its labels. Defaults to state.
 
             queue: Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
             state: Only jobs in this state, one of `queued`, `claimed`, `succeeded`, `dead`, `cancelled`.
@@ -1225,6 +1230,7 @@ class AsyncOperations:
             rerun_of: Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
             is_rerun: If true, only copies that rerunJob made. If false, only other jobs.
+            type: Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
@@ -1235,7 +1241,7 @@ class AsyncOperations:
                 permission_denied: The credential lacks the `read` scope or access to a queue in the request.
                 invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
         """
-        return AsyncPages(self._run, lambda of: of.count_jobs(group_by=group_by, queue=queue, state=state, page_token=page_token, labels=labels, worker=worker, outcome=outcome, error_reason=error_reason, text=text, created_after=created_after, created_before=created_before, name=name, unique_key=unique_key, concurrency_key=concurrency_key, sequence_key=sequence_key, id_suffix=id_suffix, parent_id=parent_id, name_contains=name_contains, rerun_of=rerun_of, is_rerun=is_rerun, timeout=timeout, tries_max=tries_max))
+        return AsyncPages(self._run, lambda of: of.count_jobs(group_by=group_by, queue=queue, state=state, page_token=page_token, labels=labels, worker=worker, outcome=outcome, error_reason=error_reason, text=text, created_after=created_after, created_before=created_before, name=name, unique_key=unique_key, concurrency_key=concurrency_key, sequence_key=sequence_key, id_suffix=id_suffix, parent_id=parent_id, name_contains=name_contains, rerun_of=rerun_of, is_rerun=is_rerun, type=type, timeout=timeout, tries_max=tries_max))
 
     @overload
     async def enqueue_job(
@@ -1276,6 +1282,7 @@ class AsyncOperations:
         max_delay_seconds: Optional[int] = None,
         start_by: Optional[datetime] = None,
         delay_seconds: Optional[int] = None,
+        type: Optional[str] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> agwp.Job: ...
@@ -1293,7 +1300,8 @@ class AsyncOperations:
         Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.
 
         `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if
-        such a job has the same queue and key, the call returns it, regardless of the other fields. Both return status 200 and store no job.
+        such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status
+        200 and store no job.
 
 
         If the response is lost, the request is retried only if it sets ``unique_key`` or ``request_id``.
@@ -1309,7 +1317,7 @@ class AsyncOperations:
             max_attempts: How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
 
             unique_key: A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that
-                job is returned instead.
+                job is returned instead. If both jobs have a `type` and the types differ, the call returns `already_exists`.
 
             subject_digest: The digest of the artifact to validate, as `sha256:` followed by 64 lower-case hex digits.
             concurrency_key: A key that limits concurrency, 1 to 256 characters. Jobs in the queue that share the key are claimed one at a time, or up to the
@@ -1384,6 +1392,11 @@ class AsyncOperations:
 
                 A server before 1.10.0 ignores this field and returns the job without it.
 
+            type: The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many
+                kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
+
+                A server before 1.10.0 ignores this field and returns the job without it.
+
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
@@ -1394,7 +1407,8 @@ class AsyncOperations:
                 permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0).
                 invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
                 payload_too_large: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
-                already_exists: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed` (since 1.10.0).
+                already_exists: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
+                unfinished job of another `type` has the `unique_key` (since 1.10.0).
 
                 failed_precondition: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others (since 1.10.0).
 
@@ -1450,7 +1464,8 @@ class AsyncOperations:
                 permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0).
                 invalid_argument: A job has a malformed field; `errors` identifies it, for example `jobs[3].queue`. Nothing was stored.
                 payload_too_large: A payload exceeds 256 KiB, or the body exceeds 4 MiB. Nothing was stored.
-                already_exists: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed` (since 1.10.0).
+                already_exists: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
+                unfinished job of another `type` has the `unique_key` (since 1.10.0).
 
                 failed_precondition: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others (since 1.10.0).
 
@@ -1872,6 +1887,7 @@ class AsyncOperations:
         name_contains: Optional[str] = None,
         rerun_of: Optional[str] = None,
         is_rerun: Optional[bool] = None,
+        type: Optional[str] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> AsyncPages[agwp.ListJobsResponse, agwp.Job]:
@@ -1924,6 +1940,7 @@ class AsyncOperations:
             rerun_of: Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
             is_rerun: If true, only copies that rerunJob made. If false, only other jobs.
+            type: Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
@@ -1934,7 +1951,7 @@ class AsyncOperations:
                 permission_denied: The credential lacks the `read` scope or access to a queue in the request (since 1.4.0).
                 invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
         """
-        return AsyncPages(self._run, lambda of: of.list_jobs(queue=queue, state=state, page_size=page_size, page_token=page_token, labels=labels, worker=worker, outcome=outcome, error_reason=error_reason, text=text, created_after=created_after, created_before=created_before, name=name, unique_key=unique_key, concurrency_key=concurrency_key, sequence_key=sequence_key, id_suffix=id_suffix, parent_id=parent_id, name_contains=name_contains, rerun_of=rerun_of, is_rerun=is_rerun, timeout=timeout, tries_max=tries_max))
+        return AsyncPages(self._run, lambda of: of.list_jobs(queue=queue, state=state, page_size=page_size, page_token=page_token, labels=labels, worker=worker, outcome=outcome, error_reason=error_reason, text=text, created_after=created_after, created_before=created_before, name=name, unique_key=unique_key, concurrency_key=concurrency_key, sequence_key=sequence_key, id_suffix=id_suffix, parent_id=parent_id, name_contains=name_contains, rerun_of=rerun_of, is_rerun=is_rerun, type=type, timeout=timeout, tries_max=tries_max))
 
     @overload
     async def release_job(

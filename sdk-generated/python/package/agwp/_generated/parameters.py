@@ -169,6 +169,7 @@ def count_jobs() -> Callable[..., Message]:
         name_contains: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
         rerun_of: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]] = None
         is_rerun: Optional[StrictBool] = None
+        type: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
 
     return _CountJobs
 
@@ -249,6 +250,7 @@ def list_jobs() -> Callable[..., Message]:
         name_contains: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
         rerun_of: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]] = None
         is_rerun: Optional[StrictBool] = None
+        type: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
 
     return _ListJobs
 

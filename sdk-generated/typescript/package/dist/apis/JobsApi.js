@@ -263,6 +263,9 @@ export class JobsApi extends runtime.BaseAPI {
         if (requestParameters['isRerun'] != null) {
             queryParameters['is_rerun'] = requestParameters['isRerun'];
         }
+        if (requestParameters['type'] != null) {
+            queryParameters['type'] = requestParameters['type'];
+        }
         const headerParameters = {};
         if (this.configuration && this.configuration.accessToken) {
             const token = this.configuration.accessToken;
@@ -323,7 +326,7 @@ export class JobsApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if such a job has the same queue and key, the call returns it, regardless of the other fields. Both return status 200 and store no job.
+     * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status 200 and store no job.
      * Enqueue a job
      */
     async enqueueJobRaw(requestParameters, initOverrides) {
@@ -332,7 +335,7 @@ export class JobsApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => JobFromJSON(jsonValue));
     }
     /**
-     * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if such a job has the same queue and key, the call returns it, regardless of the other fields. Both return status 200 and store no job.
+     * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status 200 and store no job.
      * Enqueue a job
      */
     async enqueueJob(requestParameters, initOverrides) {
@@ -809,6 +812,9 @@ export class JobsApi extends runtime.BaseAPI {
         }
         if (requestParameters['isRerun'] != null) {
             queryParameters['is_rerun'] = requestParameters['isRerun'];
+        }
+        if (requestParameters['type'] != null) {
+            queryParameters['type'] = requestParameters['type'];
         }
         const headerParameters = {};
         if (this.configuration && this.configuration.accessToken) {

@@ -102,6 +102,7 @@ exports.SHAPES = {
         dryRun: {},
         requestId: { madeByClient: true, },
         state: {},
+        type: {},
     },
     ClaimJobRequest: {
         queues: { required: true, list: true, },
@@ -181,6 +182,7 @@ exports.SHAPES = {
         maxDelaySeconds: {},
         startBy: {},
         delaySeconds: {},
+        type: {},
     },
     EnqueueJobsRequest: {
         jobs: { required: true, of: 'EnqueueJobRequest', list: true, },
@@ -375,6 +377,7 @@ exports.SHAPES = {
         startBy: {},
         delaySeconds: {},
         parentId: {},
+        type: {},
     },
     JobChange: {
         jobChangeId: { required: true, },
@@ -621,6 +624,7 @@ exports.SHAPES = {
         subject: {},
         sequenceKey: {},
         sequenceMode: {},
+        type: {},
     },
     Step: {
         name: { required: true, },

@@ -47,6 +47,7 @@ export function EnqueueJobRequestFromJSONTyped(json, ignoreDiscriminator) {
         'maxDelaySeconds': json['max_delay_seconds'] == null ? undefined : json['max_delay_seconds'],
         'startBy': json['start_by'] == null ? undefined : (parseDateTime(json['start_by'])),
         'delaySeconds': json['delay_seconds'] == null ? undefined : json['delay_seconds'],
+        'type': json['type'] == null ? undefined : json['type'],
     };
 }
 export function EnqueueJobRequestToJSON(json) {
@@ -83,5 +84,6 @@ export function EnqueueJobRequestToJSONTyped(value, ignoreDiscriminator = false)
         'max_delay_seconds': value['maxDelaySeconds'],
         'start_by': value['startBy'] == null ? value['startBy'] : serializeDateTime(value['startBy']),
         'delay_seconds': value['delaySeconds'],
+        'type': value['type'],
     };
 }

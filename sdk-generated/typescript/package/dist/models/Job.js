@@ -87,6 +87,7 @@ export function JobFromJSONTyped(json, ignoreDiscriminator) {
         'startBy': json['start_by'] == null ? undefined : (parseDateTime(json['start_by'])),
         'delaySeconds': json['delay_seconds'] == null ? undefined : json['delay_seconds'],
         'parentId': json['parent_id'] == null ? undefined : json['parent_id'],
+        'type': json['type'] == null ? undefined : json['type'],
     };
 }
 export function JobToJSON(json) {
@@ -148,5 +149,6 @@ export function JobToJSONTyped(value, ignoreDiscriminator = false) {
         'start_by': value['startBy'] == null ? value['startBy'] : serializeDateTime(value['startBy']),
         'delay_seconds': value['delaySeconds'],
         'parent_id': value['parentId'],
+        'type': value['type'],
     };
 }

@@ -124,8 +124,8 @@ export interface CompleteJobsOperationRequest {
 
 export interface CountJobsRequest {
     /**
-     * The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker` or `label`. With `label`, a job counts once for
-     * each of its labels. Defaults to state.
+     * The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker`, `label` or, since 1.10.0, `type`. With `label`, a
+     * job counts once for each of its labels. Defaults to state.
      *
      */
     groupBy?: string;
@@ -218,6 +218,10 @@ export interface CountJobsRequest {
      * If true, only copies that rerunJob made. If false, only other jobs.
      */
     isRerun?: boolean;
+    /**
+     * Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
+     */
+    type?: string;
 }
 
 export interface EnqueueJobOperationRequest {
@@ -418,6 +422,10 @@ export interface ListJobsRequest {
      * If true, only copies that rerunJob made. If false, only other jobs.
      */
     isRerun?: boolean;
+    /**
+     * Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
+     */
+    type?: string;
 }
 
 export interface ReleaseJobOperationRequest {
@@ -770,6 +778,10 @@ export class JobsApi extends runtime.BaseAPI {
             queryParameters['is_rerun'] = requestParameters['isRerun'];
         }
 
+        if (requestParameters['type'] != null) {
+            queryParameters['type'] = requestParameters['type'];
+        }
+
         const headerParameters: runtime.HTTPHeaders = {};
 
         if (this.configuration && this.configuration.accessToken) {
@@ -849,7 +861,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if such a job has the same queue and key, the call returns it, regardless of the other fields. Both return status 200 and store no job.
+     * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status 200 and store no job.
      * Enqueue a job
      */
     async enqueueJobRaw(requestParameters: EnqueueJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>> {
@@ -860,7 +872,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if such a job has the same queue and key, the call returns it, regardless of the other fields. Both return status 200 and store no job.
+     * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status 200 and store no job.
      * Enqueue a job
      */
     async enqueueJob(requestParameters: EnqueueJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job> {
@@ -1493,6 +1505,10 @@ export class JobsApi extends runtime.BaseAPI {
 
         if (requestParameters['isRerun'] != null) {
             queryParameters['is_rerun'] = requestParameters['isRerun'];
+        }
+
+        if (requestParameters['type'] != null) {
+            queryParameters['type'] = requestParameters['type'];
         }
 
         const headerParameters: runtime.HTTPHeaders = {};

@@ -75,6 +75,12 @@ export interface ChangeJobsRequest {
      * Only jobs in this state, 1 to 16 characters. Must be a state that `change` applies to, such as `dead` for `retry`.
      */
     state?: string;
+    /**
+     * Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. A server before 1.10.0 rejects this field in JSON, but
+     * ignores it in Protobuf and changes the jobs of every type.
+     *
+     */
+    type?: string;
 }
 
 
@@ -110,6 +116,7 @@ export function ChangeJobsRequestFromJSONTyped(json: any, ignoreDiscriminator: b
         'dryRun': json['dry_run'] == null ? undefined : json['dry_run'],
         'requestId': json['request_id'] == null ? undefined : json['request_id'],
         'state': json['state'] == null ? undefined : json['state'],
+        'type': json['type'] == null ? undefined : json['type'],
     };
 }
 
@@ -137,5 +144,6 @@ export function ChangeJobsRequestToJSONTyped(value?: ChangeJobsRequest | null, i
         'dry_run': value['dryRun'],
         'request_id': value['requestId'],
         'state': value['state'],
+        'type': value['type'],
     };
 }

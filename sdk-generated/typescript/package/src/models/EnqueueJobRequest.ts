@@ -50,7 +50,7 @@ export interface EnqueueJobRequest {
     maxAttempts?: number | bigint;
     /**
      * A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that
-     * job is returned instead.
+     * job is returned instead. If both jobs have a `type` and the types differ, the call returns `already_exists`.
      *
      */
     uniqueKey?: string;
@@ -187,6 +187,14 @@ export interface EnqueueJobRequest {
      *
      */
     delaySeconds?: number;
+    /**
+     * The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many
+     * kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
+     *
+     * A server before 1.10.0 ignores this field and returns the job without it.
+     *
+     */
+    type?: string;
 }
 
 
@@ -235,6 +243,7 @@ export function EnqueueJobRequestFromJSONTyped(json: any, ignoreDiscriminator: b
         'maxDelaySeconds': json['max_delay_seconds'] == null ? undefined : json['max_delay_seconds'],
         'startBy': json['start_by'] == null ? undefined : (parseDateTime(json['start_by'])),
         'delaySeconds': json['delay_seconds'] == null ? undefined : json['delay_seconds'],
+        'type': json['type'] == null ? undefined : json['type'],
     };
 }
 
@@ -275,5 +284,6 @@ export function EnqueueJobRequestToJSONTyped(value?: EnqueueJobRequest | null, i
         'max_delay_seconds': value['maxDelaySeconds'],
         'start_by': value['startBy'] == null ? value['startBy'] : serializeDateTime(value['startBy']),
         'delay_seconds': value['delaySeconds'],
+        'type': value['type'],
     };
 }

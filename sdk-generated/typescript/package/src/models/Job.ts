@@ -258,6 +258,10 @@ export interface Job {
      * The `job_id` of the job whose step enqueued this job.
      */
     parentId?: string;
+    /**
+     * The kind of work, by which a worker selects the handler. Absent if the producer did not set it.
+     */
+    type?: string;
 }
 
 /**
@@ -337,6 +341,7 @@ export function JobFromJSONTyped(json: any, ignoreDiscriminator: boolean): Job {
         'startBy': json['start_by'] == null ? undefined : (parseDateTime(json['start_by'])),
         'delaySeconds': json['delay_seconds'] == null ? undefined : json['delay_seconds'],
         'parentId': json['parent_id'] == null ? undefined : json['parent_id'],
+        'type': json['type'] == null ? undefined : json['type'],
     };
 }
 
@@ -402,5 +407,6 @@ export function JobToJSONTyped(value?: Job | null, ignoreDiscriminator: boolean 
         'start_by': value['startBy'] == null ? value['startBy'] : serializeDateTime(value['startBy']),
         'delay_seconds': value['delaySeconds'],
         'parent_id': value['parentId'],
+        'type': value['type'],
     };
 }

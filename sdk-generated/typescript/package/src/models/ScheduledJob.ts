@@ -76,6 +76,10 @@ export interface ScheduledJob {
      *
      */
     sequenceMode?: string;
+    /**
+     * The kind of work, by which a worker selects the handler.
+     */
+    type?: string;
 }
 
 /**
@@ -112,6 +116,7 @@ export function ScheduledJobFromJSONTyped(json: any, ignoreDiscriminator: boolea
         'subject': json['subject'] == null ? undefined : json['subject'],
         'sequenceKey': json['sequence_key'] == null ? undefined : json['sequence_key'],
         'sequenceMode': json['sequence_mode'] == null ? undefined : json['sequence_mode'],
+        'type': json['type'] == null ? undefined : json['type'],
     };
 }
 
@@ -142,5 +147,6 @@ export function ScheduledJobToJSONTyped(value?: ScheduledJob | null, ignoreDiscr
         'subject': value['subject'],
         'sequence_key': value['sequenceKey'],
         'sequence_mode': value['sequenceMode'],
+        'type': value['type'],
     };
 }

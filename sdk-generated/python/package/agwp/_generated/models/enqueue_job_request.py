@@ -31,7 +31,7 @@ class EnqueueJobRequest(Message):
     """
     unique_key: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256)]] = None
     r"""A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that
-    job is returned instead.
+    job is returned instead. If both jobs have a `type` and the types differ, the call returns `already_exists`.
 
     """
     subject_digest: Optional[Annotated[str, Field(strict=True, pattern=r"^sha256:[0-9a-f]{64}$")]] = None
@@ -143,6 +143,13 @@ class EnqueueJobRequest(Message):
     delay_seconds: Optional[Annotated[int, Field(strict=True, ge=0, le=31536000)]] = None
     r"""How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot
     be combined with it.
+
+    A server before 1.10.0 ignores this field and returns the job without it.
+
+    """
+    type: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
+    r"""The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many
+    kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
 
     A server before 1.10.0 ignores this field and returns the job without it.
 

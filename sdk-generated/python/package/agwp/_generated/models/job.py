@@ -199,3 +199,6 @@ class Job(Answer):
     parent_id: Optional[Annotated[str, Field(strict=True)]] = None
     r"""The `job_id` of the job whose step enqueued this job.
     """
+    type: Optional[Annotated[str, Field(strict=True)]] = None
+    r"""The kind of work, by which a worker selects the handler. Absent if the producer did not set it.
+    """

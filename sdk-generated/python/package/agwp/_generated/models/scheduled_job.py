@@ -59,3 +59,6 @@ class ScheduledJob(Answer):
     r"""What a run does to the earlier unfinished jobs of the sequence; see EnqueueJobRequest. Later releases may add values.
 
     """
+    type: Optional[Annotated[str, Field(strict=True)]] = None
+    r"""The kind of work, by which a worker selects the handler.
+    """

@@ -299,6 +299,9 @@ class JobsApi extends runtime.BaseAPI {
         if (requestParameters['isRerun'] != null) {
             queryParameters['is_rerun'] = requestParameters['isRerun'];
         }
+        if (requestParameters['type'] != null) {
+            queryParameters['type'] = requestParameters['type'];
+        }
         const headerParameters = {};
         if (this.configuration && this.configuration.accessToken) {
             const token = this.configuration.accessToken;
@@ -359,7 +362,7 @@ class JobsApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if such a job has the same queue and key, the call returns it, regardless of the other fields. Both return status 200 and store no job.
+     * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status 200 and store no job.
      * Enqueue a job
      */
     async enqueueJobRaw(requestParameters, initOverrides) {
@@ -368,7 +371,7 @@ class JobsApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => (0, Job_js_1.JobFromJSON)(jsonValue));
     }
     /**
-     * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if such a job has the same queue and key, the call returns it, regardless of the other fields. Both return status 200 and store no job.
+     * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status 200 and store no job.
      * Enqueue a job
      */
     async enqueueJob(requestParameters, initOverrides) {
@@ -845,6 +848,9 @@ class JobsApi extends runtime.BaseAPI {
         }
         if (requestParameters['isRerun'] != null) {
             queryParameters['is_rerun'] = requestParameters['isRerun'];
+        }
+        if (requestParameters['type'] != null) {
+            queryParameters['type'] = requestParameters['type'];
         }
         const headerParameters = {};
         if (this.configuration && this.configuration.accessToken) {

@@ -40,6 +40,7 @@ function ChangeJobsRequestFromJSONTyped(json, ignoreDiscriminator) {
         'dryRun': json['dry_run'] == null ? undefined : json['dry_run'],
         'requestId': json['request_id'] == null ? undefined : json['request_id'],
         'state': json['state'] == null ? undefined : json['state'],
+        'type': json['type'] == null ? undefined : json['type'],
     };
 }
 function ChangeJobsRequestToJSON(json) {
@@ -63,5 +64,6 @@ function ChangeJobsRequestToJSONTyped(value, ignoreDiscriminator = false) {
         'dry_run': value['dryRun'],
         'request_id': value['requestId'],
         'state': value['state'],
+        'type': value['type'],
     };
 }

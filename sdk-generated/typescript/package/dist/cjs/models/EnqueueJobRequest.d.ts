@@ -35,7 +35,7 @@ export interface EnqueueJobRequest {
     maxAttempts?: number | bigint;
     /**
      * A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that
-     * job is returned instead.
+     * job is returned instead. If both jobs have a `type` and the types differ, the call returns `already_exists`.
      *
      */
     uniqueKey?: string;
@@ -172,6 +172,14 @@ export interface EnqueueJobRequest {
      *
      */
     delaySeconds?: number;
+    /**
+     * The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many
+     * kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
+     *
+     * A server before 1.10.0 ignores this field and returns the job without it.
+     *
+     */
+    type?: string;
 }
 /**
  * Check if a given object implements the EnqueueJobRequest interface.

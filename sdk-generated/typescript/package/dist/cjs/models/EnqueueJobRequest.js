@@ -54,6 +54,7 @@ function EnqueueJobRequestFromJSONTyped(json, ignoreDiscriminator) {
         'maxDelaySeconds': json['max_delay_seconds'] == null ? undefined : json['max_delay_seconds'],
         'startBy': json['start_by'] == null ? undefined : ((0, runtime_js_1.parseDateTime)(json['start_by'])),
         'delaySeconds': json['delay_seconds'] == null ? undefined : json['delay_seconds'],
+        'type': json['type'] == null ? undefined : json['type'],
     };
 }
 function EnqueueJobRequestToJSON(json) {
@@ -90,5 +91,6 @@ function EnqueueJobRequestToJSONTyped(value, ignoreDiscriminator = false) {
         'max_delay_seconds': value['maxDelaySeconds'],
         'start_by': value['startBy'] == null ? value['startBy'] : (0, runtime_js_1.serializeDateTime)(value['startBy']),
         'delay_seconds': value['delaySeconds'],
+        'type': value['type'],
     };
 }

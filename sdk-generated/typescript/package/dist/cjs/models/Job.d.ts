@@ -251,6 +251,10 @@ export interface Job {
      * The `job_id` of the job whose step enqueued this job.
      */
     parentId?: string;
+    /**
+     * The kind of work, by which a worker selects the handler. Absent if the producer did not set it.
+     */
+    type?: string;
 }
 /**
  * Check if a given object implements the Job interface.

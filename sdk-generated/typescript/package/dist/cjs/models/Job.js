@@ -94,6 +94,7 @@ function JobFromJSONTyped(json, ignoreDiscriminator) {
         'startBy': json['start_by'] == null ? undefined : ((0, runtime_js_1.parseDateTime)(json['start_by'])),
         'delaySeconds': json['delay_seconds'] == null ? undefined : json['delay_seconds'],
         'parentId': json['parent_id'] == null ? undefined : json['parent_id'],
+        'type': json['type'] == null ? undefined : json['type'],
     };
 }
 function JobToJSON(json) {
@@ -155,5 +156,6 @@ function JobToJSONTyped(value, ignoreDiscriminator = false) {
         'start_by': value['startBy'] == null ? value['startBy'] : (0, runtime_js_1.serializeDateTime)(value['startBy']),
         'delay_seconds': value['delaySeconds'],
         'parent_id': value['parentId'],
+        'type': value['type'],
     };
 }

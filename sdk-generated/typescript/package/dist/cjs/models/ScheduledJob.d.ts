@@ -74,6 +74,10 @@ export interface ScheduledJob {
      *
      */
     sequenceMode?: string;
+    /**
+     * The kind of work, by which a worker selects the handler.
+     */
+    type?: string;
 }
 /**
  * Check if a given object implements the ScheduledJob interface.

@@ -41,6 +41,7 @@ function ScheduledJobFromJSONTyped(json, ignoreDiscriminator) {
         'subject': json['subject'] == null ? undefined : json['subject'],
         'sequenceKey': json['sequence_key'] == null ? undefined : json['sequence_key'],
         'sequenceMode': json['sequence_mode'] == null ? undefined : json['sequence_mode'],
+        'type': json['type'] == null ? undefined : json['type'],
     };
 }
 function ScheduledJobToJSON(json) {
@@ -67,5 +68,6 @@ function ScheduledJobToJSONTyped(value, ignoreDiscriminator = false) {
         'subject': value['subject'],
         'sequence_key': value['sequenceKey'],
         'sequence_mode': value['sequenceMode'],
+        'type': value['type'],
     };
 }

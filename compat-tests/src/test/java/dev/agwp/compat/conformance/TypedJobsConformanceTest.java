@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.attestation.DsseEnvelope;
 import dev.agwp.compat.Driver;
+import dev.agwp.sdk.Queries.GetJobLogQuery;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.testing.SharedServer;
 import dev.agwp.testing.CiTier;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Typed jobs, routing, middleware, waiting, signals and attestations in every language. drivers.md defines the job types Sum and Script. */
+/** Typed jobs, routing, middleware, waiting, signals and attestations in every language. drivers.md defines the job types. */
 @ParameterizedClass
 @MethodSource("languages")
 @Execution(ExecutionMode.CONCURRENT)
@@ -78,6 +79,61 @@ public final class TypedJobsConformanceTest extends DrivenWorker {
     assertThat(passed(object).get("result")).isEqualTo(message("ok: true"));
     assertThat(passed(list).get("result")).isEqualTo(message("value: [1, 2]"));
     assertThat(passed(nothing).path("result")).isEmpty();
+  }
+
+  @Test
+  void jobs_in_one_queue_are_routed_by_type_and_return_typed_results() {
+    serve(0);
+    String product = enqueueNamed("product", 7, 2);
+    String quotient = enqueueNamed("quotient", 7, 2);
+    String sum = enqueueSum(Driver.order("enqueue_sum"));
+
+    assertThat(awaitResult("product", product, 28)).isEqualTo(message("result: 14"));
+    assertThat(awaitResult("quotient", quotient, 28)).isEqualTo(message("result: {quotient: 3, remainder: 1}"));
+    assertThat(List.of(passed(product), passed(quotient), passed(sum))).extracting(job -> job.path("type").asText() + job.get("result"))
+        .containsExactly("product{\"value\":14}", "quotient{\"quotient\":3,\"remainder\":1}", "{\"value\":3}");
+  }
+
+  @Test
+  void a_job_of_an_unknown_type_is_postponed_without_using_an_attempt() {
+    serve(0);
+    String unknown = call("enqueueJob", "queue: " + sumQueue + ", type: power, payload: {a: 1, b: 2}, max_attempts: 1").get("job_id").asText();
+
+    await().atMost(WITHIN).until(() -> job(unknown), job -> describe(job, "/attempts_used").matches("queued [2-9] 0"));
+
+    assertThat(job(unknown).has("last_error")).isFalse();
+    assertThat(new String(client.getJobLog(unknown, new GetJobLogQuery().attempt(1L)).getData(), UTF_8))
+        .isEqualTo("outer(inner(This worker has no handler for the type power, so it postponed the job by 1 s.\n))");
+    passed(enqueueNamed("product", 1, 2));
+  }
+
+  @Test
+  void awaiting_a_result_fails_unless_the_job_has_passed_with_one_of_its_type() {
+    String waiting = enqueueNamed("quotient", 7, 0);
+    assertThat(awaitResult("quotient", waiting, 0).path("error").asText()).isEqualTo("timeout");
+
+    serve(0);
+    JsonNode failed = awaitResult("quotient", waiting, 28);
+    assertThat(failed.path("error").asText()).isEqualTo("not_passed");
+    assertThat(failed.path("message").asText()).isEqualTo("job " + waiting + " failed: division by zero");
+
+    String other = enqueueNamed("product", 7, 2);
+    JsonNode mismatched = awaitResult("quotient", other, 28);
+    assertThat(mismatched.path("error").asText()).isEqualTo("invalid_result");
+    assertThat(mismatched.path("message").asText()).isEqualTo("job " + other + " has the type product, not quotient");
+  }
+
+  @Test
+  void a_handler_signs_a_typed_result_and_the_statement_names_the_type() throws IOException {
+    serve(0);
+    String jobId = client.enqueueJob(request("queue: QUEUE, type: signed, subject: 'gitCommit:" + COMMIT + "', payload: {action: attest, key: '"
+        + TestKey.ED25519.privatePem() + "'}")).getJobId();
+
+    JsonNode result = passed(jobId).get("result");
+    JsonNode predicate = JSON.readTree(DsseEnvelope.parse(client.getAttestation(jobId)).payload()).get("predicate");
+
+    assertThat(result).isEqualTo(message("quotient: 3, remainder: 1")).isEqualTo(predicate.get("output"));
+    assertThat(predicate.path("job_type").asText()).isEqualTo("signed");
   }
 
   @Test
@@ -219,6 +275,18 @@ public final class TypedJobsConformanceTest extends DrivenWorker {
 
   private String enqueueSum(ObjectNode order) {
     return ask(driver, order.put("server", proxy.uri().toString()).put("queue", sumQueue).put("a", 1).put("b", 2)).get("job_id").asText();
+  }
+
+  private String enqueueNamed(String type, int a, int b) {
+    return ask(driver, named("enqueue_named", type).put("a", a).put("b", b)).get("job_id").asText();
+  }
+
+  private JsonNode awaitResult(String type, String jobId, int seconds) {
+    return ask(driver, named("await_result", type).put("job_id", jobId).put("timeout_seconds", seconds));
+  }
+
+  private ObjectNode named(String command, String type) {
+    return Driver.order(command).put("server", proxy.uri().toString()).put("queue", sumQueue).put("type", type);
   }
 
   private JsonNode awaitJob(String jobId, int seconds) {

@@ -38,7 +38,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param priority The priority, -2147483648 to 2147483647. Jobs with a higher priority are claimed first. Defaults to 0.
  * @param runAt The earliest time at which the job can be claimed, by the database clock, in the years 1 to 9999. Defaults to now.
  * @param maxAttempts How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
- * @param uniqueKey A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that job is returned instead.
+ * @param uniqueKey A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that job is returned instead. If both jobs have a `type` and the types differ, the call returns `already_exists`.
  * @param subjectDigest The digest of the artifact to validate, as `sha256:` followed by 64 lower-case hex digits.
  * @param concurrencyKey A key that limits concurrency, 1 to 256 characters. Jobs in the queue that share the key are claimed one at a time, or up to the queue's `concurrency_limit_per_key`. Jobs that are waiting on their key do not block other jobs.
  * @param traceparent The job's trace, in W3C Trace Context `traceparent` format. If omitted, the request header of that name is used. If the header is also missing, a server that exports traces uses its own trace of the request.
@@ -59,6 +59,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param maxDelaySeconds The longest delay in seconds of a series of jobs that replace each other, 1 to 31536000, counted from the first job's enqueueing. Limits `run_at`, so that constant updates cannot postpone the work forever. Requires the `sequence_mode` `replace`.
  * @param startBy The deadline for the first claim, by the database clock, in the years 1 to 9999. Within a second after it, a job that was never claimed becomes `dead` with the reason `not_started`. Must not be before `run_at`.  A server before 1.10.0 ignores this field and returns the job without it.
  * @param delaySeconds How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot be combined with it.  A server before 1.10.0 ignores this field and returns the job without it.
+ * @param type The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.  A server before 1.10.0 ignores this field and returns the job without it.
  */
 data class EnqueueJobRequest(
     /* The destination queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. */
@@ -86,7 +87,7 @@ data class EnqueueJobRequest(
     @get:JsonProperty("max_attempts")
     val maxAttempts: kotlin.Long? = null,
 
-    /* A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that job is returned instead.  */
+    /* A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that job is returned instead. If both jobs have a `type` and the types differ, the call returns `already_exists`.  */
     @param:JsonProperty("unique_key")
     @get:JsonProperty("unique_key")
     val uniqueKey: kotlin.String? = null,
@@ -189,7 +190,12 @@ data class EnqueueJobRequest(
     /* How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot be combined with it.  A server before 1.10.0 ignores this field and returns the job without it.  */
     @param:JsonProperty("delay_seconds")
     @get:JsonProperty("delay_seconds")
-    val delaySeconds: kotlin.Int? = null
+    val delaySeconds: kotlin.Int? = null,
+
+    /* The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.  A server before 1.10.0 ignores this field and returns the job without it.  */
+    @param:JsonProperty("type")
+    @get:JsonProperty("type")
+    val type: kotlin.String? = null
 
 ) {
     /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
@@ -221,5 +227,6 @@ data class EnqueueJobRequest(
         sequenceVersion: kotlin.Long? = null,
         maxDelaySeconds: kotlin.Int? = null,
         startBy: java.time.OffsetDateTime? = null,
-    ) : this(queue, payload, priority, runAt, maxAttempts, uniqueKey, subjectDigest, concurrencyKey, traceparent, labels, retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, name, after, onDependencyFailure, retryJitterPercent, timeoutSeconds, subject, requestId, sequenceKey, sequenceMode, sequenceVersion, maxDelaySeconds, startBy, null)
+        delaySeconds: kotlin.Int? = null,
+    ) : this(queue, payload, priority, runAt, maxAttempts, uniqueKey, subjectDigest, concurrencyKey, traceparent, labels, retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, name, after, onDependencyFailure, retryJitterPercent, timeoutSeconds, subject, requestId, sequenceKey, sequenceMode, sequenceVersion, maxDelaySeconds, startBy, delaySeconds, null)
 }

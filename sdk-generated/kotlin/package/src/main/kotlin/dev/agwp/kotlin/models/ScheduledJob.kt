@@ -47,6 +47,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param subject The git commit or artifact to validate, as `gitCommit:<hex>`, `sha512:<hex>` or `sha256:<hex>`.
  * @param sequenceKey Jobs in the queue that share this key run one at a time, in the order of their enqueueing.
  * @param sequenceMode What a run does to the earlier unfinished jobs of the sequence; see EnqueueJobRequest. Later releases may add values.
+ * @param type The kind of work, by which a worker selects the handler.
  */
 data class ScheduledJob(
     /* The destination queue. */
@@ -127,7 +128,12 @@ data class ScheduledJob(
     /* What a run does to the earlier unfinished jobs of the sequence; see EnqueueJobRequest. Later releases may add values.  */
     @param:JsonProperty("sequence_mode")
     @get:JsonProperty("sequence_mode")
-    val sequenceMode: kotlin.String? = null
+    val sequenceMode: kotlin.String? = null,
+
+    /* The kind of work, by which a worker selects the handler. */
+    @param:JsonProperty("type")
+    @get:JsonProperty("type")
+    val type: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
     /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
@@ -149,5 +155,6 @@ data class ScheduledJob(
         timeoutSeconds: kotlin.Int? = null,
         subject: kotlin.String? = null,
         sequenceKey: kotlin.String? = null,
-    ) : this(queue, payload, priority, maxAttempts, uniqueKey, subjectDigest, concurrencyKey, labels, retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, retryJitterPercent, timeoutSeconds, subject, sequenceKey, null)
+        sequenceMode: kotlin.String? = null,
+    ) : this(queue, payload, priority, maxAttempts, uniqueKey, subjectDigest, concurrencyKey, labels, retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, retryJitterPercent, timeoutSeconds, subject, sequenceKey, sequenceMode, null)
 }
