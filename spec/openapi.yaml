@@ -5497,6 +5497,14 @@ components:
             while the check has no job of its own, and until its inputs fail, its key is revoked or retention deletes it.
           x-protobuf-index: 9
           x-since: 1.10.0
+        type:
+          type: string
+          minLength: 1
+          maxLength: 256
+          pattern: '^[A-Za-z0-9._:-]+$'
+          description: 'The `type` of its job, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. If omitted, the job must have no type.'
+          x-protobuf-index: 10
+          x-since: 1.10.0
       example:
         name: unit
         queue: checks

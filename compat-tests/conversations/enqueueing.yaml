@@ -20,3 +20,9 @@
   since: 1.10.0
   calls:
     - {is: dead, operation: enqueueJob, body: {queue: "${name}", start_by: "2020-01-01T00:00:00Z"}}
+- conversation: enqueue.types
+  since: 1.10.0
+  calls:
+    - {is: enqueued, operation: enqueueJob, body: {queue: "${name}", type: mail, unique_key: k}}
+    - {is: duplicate, operation: enqueueJob, body: {queue: "${name}", type: mail, unique_key: k}}
+    - {is: key of another type, operation: enqueueJob, body: {queue: "${name}", type: invoice, unique_key: k}}

@@ -22,6 +22,8 @@ type GateCheckDefinition struct {
 	InputDigest *string `json:"input_digest,omitempty"`
 	// A job that findReusableResults returned for the queue and `input_digest`, 1 to 64 characters of `A-Z a-z 0-9 _ -`. It counts while the check has no job of its own, and until its inputs fail, its key is revoked or retention deletes it.
 	ReusedJobId *string `json:"reused_job_id,omitempty"`
+	// The `type` of its job, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. If omitted, the job must have no type.
+	Type *string `json:"type,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -39,6 +41,7 @@ func (m GateCheckDefinition) plain() any {
 		OnDependencyFailure *DependencyFailure `json:"on_dependency_failure,omitempty"`
 		InputDigest         *string            `json:"input_digest,omitempty"`
 		ReusedJobId         *string            `json:"reused_job_id,omitempty"`
+		Type                *string            `json:"type,omitempty"`
 		Payload             *Object            `json:"payload,omitempty"`
 	}{
 		Name:                m.Name,
@@ -50,6 +53,7 @@ func (m GateCheckDefinition) plain() any {
 		OnDependencyFailure: m.OnDependencyFailure,
 		InputDigest:         m.InputDigest,
 		ReusedJobId:         m.ReusedJobId,
+		Type:                m.Type,
 	}
 }
 

@@ -1814,6 +1814,9 @@ pub struct GateCheckDefinition {
     /// A job that findReusableResults returned for the queue and `input_digest`, 1 to 64 characters of `A-Z a-z 0-9 _ -`. It counts while the check has no job of its own, and until its inputs fail, its key is revoked or retention deletes it.
     #[serde(rename = "reused_job_id", default, skip_serializing_if = "Option::is_none")]
     pub reused_job_id: Option<String>,
+    /// The `type` of its job, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. If omitted, the job must have no type.
+    #[serde(rename = "type", default, skip_serializing_if = "Option::is_none")]
+    pub r#type: Option<String>,
 }
 
 impl GateCheckDefinition {
@@ -1830,6 +1833,7 @@ impl GateCheckDefinition {
             on_dependency_failure: None,
             input_digest: None,
             reused_job_id: None,
+            r#type: None,
         }
     }
 
@@ -1879,6 +1883,13 @@ impl GateCheckDefinition {
     #[must_use]
     pub fn reused_job_id(mut self, reused_job_id: impl Into<String>) -> Self {
         self.reused_job_id = Some(reused_job_id.into());
+        self
+    }
+
+    /// The `type` of its job, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. If omitted, the job must have no type.
+    #[must_use]
+    pub fn r#type(mut self, r#type: impl Into<String>) -> Self {
+        self.r#type = Some(r#type.into());
         self
     }
 }

@@ -281,6 +281,7 @@ export const SHAPES = {
         onDependencyFailure: { of: 'DependencyFailure', },
         inputDigest: {},
         reusedJobId: {},
+        type: {},
     },
     GetDependencyArtifactRequest: {
         worker: { required: true, },

@@ -283,6 +283,7 @@ export const SHAPES: Record<string, Shape> = {
     onDependencyFailure: { of: 'DependencyFailure', },
     inputDigest: { },
     reusedJobId: { },
+    type: { },
   },
   GetDependencyArtifactRequest: {
     worker: { required: true, },

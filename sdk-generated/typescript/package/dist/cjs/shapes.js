@@ -284,6 +284,7 @@ exports.SHAPES = {
         onDependencyFailure: { of: 'DependencyFailure', },
         inputDigest: {},
         reusedJobId: {},
+        type: {},
     },
     GetDependencyArtifactRequest: {
         worker: { required: true, },

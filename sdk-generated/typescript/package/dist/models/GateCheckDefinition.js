@@ -30,6 +30,7 @@ export function GateCheckDefinitionFromJSONTyped(json, ignoreDiscriminator) {
         'onDependencyFailure': json['on_dependency_failure'] == null ? undefined : DependencyFailureFromJSON(json['on_dependency_failure']),
         'inputDigest': json['input_digest'] == null ? undefined : json['input_digest'],
         'reusedJobId': json['reused_job_id'] == null ? undefined : json['reused_job_id'],
+        'type': json['type'] == null ? undefined : json['type'],
     };
 }
 export function GateCheckDefinitionToJSON(json) {
@@ -49,5 +50,6 @@ export function GateCheckDefinitionToJSONTyped(value, ignoreDiscriminator = fals
         'on_dependency_failure': DependencyFailureToJSON(value['onDependencyFailure']),
         'input_digest': value['inputDigest'],
         'reused_job_id': value['reusedJobId'],
+        'type': value['type'],
     };
 }

@@ -61,6 +61,10 @@ export interface GateCheckDefinition {
      *
      */
     reusedJobId?: string;
+    /**
+     * The `type` of its job, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. If omitted, the job must have no type.
+     */
+    type?: string;
 }
 
 
@@ -93,6 +97,7 @@ export function GateCheckDefinitionFromJSONTyped(json: any, ignoreDiscriminator:
         'onDependencyFailure': json['on_dependency_failure'] == null ? undefined : DependencyFailureFromJSON(json['on_dependency_failure']),
         'inputDigest': json['input_digest'] == null ? undefined : json['input_digest'],
         'reusedJobId': json['reused_job_id'] == null ? undefined : json['reused_job_id'],
+        'type': json['type'] == null ? undefined : json['type'],
     };
 }
 
@@ -116,5 +121,6 @@ export function GateCheckDefinitionToJSONTyped(value?: GateCheckDefinition | nul
         'on_dependency_failure': DependencyFailureToJSON(value['onDependencyFailure']),
         'input_digest': value['inputDigest'],
         'reused_job_id': value['reusedJobId'],
+        'type': value['type'],
     };
 }

@@ -44,3 +44,6 @@ class GateCheckDefinition(Message):
     while the check has no job of its own, and until its inputs fail, its key is revoked or retention deletes it.
 
     """
+    type: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
+    r"""The `type` of its job, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. If omitted, the job must have no type.
+    """

@@ -52,6 +52,10 @@ export interface GateCheckDefinition {
      *
      */
     reusedJobId?: string;
+    /**
+     * The `type` of its job, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. If omitted, the job must have no type.
+     */
+    type?: string;
 }
 /**
  * Check if a given object implements the GateCheckDefinition interface.

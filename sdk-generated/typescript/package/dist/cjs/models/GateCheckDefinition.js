@@ -37,6 +37,7 @@ function GateCheckDefinitionFromJSONTyped(json, ignoreDiscriminator) {
         'onDependencyFailure': json['on_dependency_failure'] == null ? undefined : (0, DependencyFailure_js_1.DependencyFailureFromJSON)(json['on_dependency_failure']),
         'inputDigest': json['input_digest'] == null ? undefined : json['input_digest'],
         'reusedJobId': json['reused_job_id'] == null ? undefined : json['reused_job_id'],
+        'type': json['type'] == null ? undefined : json['type'],
     };
 }
 function GateCheckDefinitionToJSON(json) {
@@ -56,5 +57,6 @@ function GateCheckDefinitionToJSONTyped(value, ignoreDiscriminator = false) {
         'on_dependency_failure': (0, DependencyFailure_js_1.DependencyFailureToJSON)(value['onDependencyFailure']),
         'input_digest': value['inputDigest'],
         'reused_job_id': value['reusedJobId'],
+        'type': value['type'],
     };
 }

@@ -104,6 +104,7 @@ final class GateEndToEndTest {
     assertRejected(verifyWith(CHECKS.replace("740993", "740992")), "unit.json: payload digest is sha256:");
     assertRejected(verifyWith(CHECKS.replace("0001,", "00010,")), "unit.json: the payload spells a number differently");
     assertRejected(verifyWith(CHECKS.replace("lint: {queue: ci", "lint: {queue: trusted")), "lint.json: queue is ci, expected trusted");
+    assertRejected(verifyWith(CHECKS.replace("lint: {", "lint: {type: lint.strict, ")), "lint.json: type is missing, expected lint.strict");
     // The name of a file proves nothing.
     Files.copy(directory.resolve("out/lint.json"), directory.resolve("out/docs.json"));
     assertRejected(verifyWith(CHECKS + "  docs: {queue: ci, payload: {target: lint}}\n"), "docs  missing");

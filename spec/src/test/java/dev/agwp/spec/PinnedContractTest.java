@@ -24,12 +24,12 @@ final class PinnedContractTest {
         "attestation_key_id", "concurrency_key", "waiting_for", "traceparent", "claimed_at", "labels",
         "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons", "dead_letter_of", "name", "after", "on_dependency_failure",
         "retry_jitter_percent", "timeout_seconds", "rerun_of", "attempts_used", "subject", "request_id", "sequence_key", "sequence_mode",
-        "sequence_version", "max_delay_seconds", "superseded_by", "start_by", "delay_seconds", "parent_id");
+        "sequence_version", "max_delay_seconds", "superseded_by", "start_by", "delay_seconds", "parent_id", "type");
     assertThat(numbers("EnqueueJobRequest"))
         .containsExactly("queue", "payload", "priority", "run_at", "max_attempts", "unique_key", "subject_digest", "concurrency_key",
             "traceparent", "labels", "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons", "name", "after",
             "on_dependency_failure", "retry_jitter_percent", "timeout_seconds", "subject", "request_id", "sequence_key", "sequence_mode",
-            "sequence_version", "max_delay_seconds", "start_by", "delay_seconds");
+            "sequence_version", "max_delay_seconds", "start_by", "delay_seconds", "type");
     assertThat(numbers("ClaimJobRequest"))
         .containsExactly("queues", "worker", "lease_seconds", "wait_seconds", "max_jobs", "request_id");
     assertThat(numbers("ClaimJobResponse")).containsExactly("jobs", "fencing_enforced");
@@ -109,7 +109,7 @@ final class PinnedContractTest {
     assertThat(numbers("JobChange"))
         .containsExactly("job_change_id", "change", "state", "dry_run", "found", "changed", "refused", "created_at", "finished_at");
     assertThat(numbers("ChangeJobsRequest")).containsExactly("change", "queue", "labels", "worker", "error_reason", "text", "created_after",
-        "created_before", "priority", "run_at", "dry_run", "request_id", "state");
+        "created_before", "priority", "run_at", "dry_run", "request_id", "state", "type");
     assertThat(contract.schema("JobChangeKind").get("x-protobuf-enum").toString())
         .isEqualTo("{\"cancel\":1,\"retry\":2,\"release\":3,\"move\":4}");
   }
@@ -120,7 +120,7 @@ final class PinnedContractTest {
         "last_job_id");
     assertThat(numbers("ScheduledJob")).containsExactly("queue", "payload", "priority", "max_attempts", "unique_key", "subject_digest",
         "concurrency_key", "labels", "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons", "retry_jitter_percent",
-        "timeout_seconds", "subject", "sequence_key", "sequence_mode");
+        "timeout_seconds", "subject", "sequence_key", "sequence_mode", "type");
     assertThat(numbers("UpdateScheduleRequest")).containsExactly("cron", "time_zone", "job", "missed_runs", "paused");
     assertThat(numbers("ListSchedulesResponse")).containsExactly("schedules", "next_page_token");
     assertThat(contract.schema("MissedRuns").get("x-protobuf-enum").toString()).isEqualTo("{\"skip\":1,\"one\":2,\"all\":3}");
@@ -184,7 +184,7 @@ final class PinnedContractTest {
     assertThat(numbers("CreateGateRequest"))
         .containsExactly("gate_id", "commit", "repository", "branch", "subject_line", "author", "require_statements", "checks");
     assertThat(numbers("GateCheckDefinition")).containsExactly("name", "queue", "after", "optional", "payload", "subject_digest",
-        "on_dependency_failure", "input_digest", "reused_job_id");
+        "on_dependency_failure", "input_digest", "reused_job_id", "type");
     assertThat(numbers("CreateGateResponse")).containsExactly("gate_id");
     assertThat(numbers("Gate")).containsExactly("gate_id", "commit", "repository", "branch", "subject_line", "author", "require_statements",
         "created_at", "updated_at", "decision", "summary", "check_count", "passed_count", "failed_count", "reused_count", "checks");

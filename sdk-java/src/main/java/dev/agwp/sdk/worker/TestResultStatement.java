@@ -43,6 +43,9 @@ final class TestResultStatement {
     if (job.getName() != null) {
       annotations.put("agwp_check", job.getName());
     }
+    if (job.getType() != null) {
+      annotations.put("agwp_job_type", job.getType());
+    }
     JsonNode payloadDigest = jobStatement.at("/predicate/payload_digest/sha256");
     if (payloadDigest.isTextual()) {
       annotations.put("agwp_payload_digest", "sha256:" + payloadDigest.asText());

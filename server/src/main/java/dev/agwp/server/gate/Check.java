@@ -37,6 +37,11 @@ public record Check(String name, ObjectNode fields, boolean optional) {
     return fields.path("queue").asText();
   }
 
+  /** Returns the type of the check's job, or the empty string if it has none. */
+  public String type() {
+    return fields.path("type").asText();
+  }
+
   /** Returns the names of the checks that must pass first. */
   public List<String> after() {
     return fields.path("after").valueStream().map(JsonNode::asText).distinct().toList();

@@ -122,6 +122,9 @@ public final class CheckStatement {
     }
     compare("check", check(), expected.name(), differences);
     compare("queue", fields.path("queue").asText(), expected.queue(), differences);
+    if (!fields.path("job_type").asText().equals(expected.type())) {
+      differences.add(difference("type", fields.path("job_type").asText(), expected.type().isEmpty() ? "none" : expected.type()));
+    }
     comparePayload(expected, differences);
     compare("result", fields.path("result").asText(), "PASSED", differences);
     if (expected.isRun() && !fields.at("/execution/sandbox").isTextual()) {

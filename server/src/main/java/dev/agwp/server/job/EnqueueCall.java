@@ -1,5 +1,6 @@
 package dev.agwp.server.job;
 
+import static dev.agwp.server.problem.ErrorCode.ALREADY_EXISTS;
 import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 import static java.util.Comparator.comparingLong;
 import static java.util.Objects.requireNonNull;
@@ -84,6 +85,7 @@ final class EnqueueCall {
 
   private void applyOptions(Transaction tx, NewJob job, JobRow row, Sequences sequences) {
     if (!job.isStoredAs(row)) {
+      checkSameType(job, row);
       requests.deduplicated(tx, job, row);
       return;
     }
@@ -94,6 +96,15 @@ final class EnqueueCall {
     }
     if (startBy != null) {
       StartDeadlines.add(tx, writes, row, startBy);
+    }
+  }
+
+  /** A job of another type does other work, so it cannot stand in for the requested job. */
+  private void checkSameType(NewJob job, JobRow existing) {
+    if (job.type() != null && existing.type() != null && !job.type().equals(existing.type())) {
+      String field = prefix.apply(requireNonNull(placeById.get(job.jobId()))) + "unique_key";
+      throw new ApiException(ALREADY_EXISTS, field + " " + Quoted.text(job.uniqueKey()) + " is in use by a job of the type " + existing.type()
+          + "; the types of a queue share its keys, so include the type in the key").at(field);
     }
   }
 

@@ -56,9 +56,9 @@ public final class JobResource implements JobsApi {
   public ListJobsResponse listJobs(RequestContext context, String queue, String state, Integer pageSize, String pageToken, String labels,
       String worker, String outcome, String errorReason, String text, OffsetDateTime createdAfter, OffsetDateTime createdBefore, String name,
       String uniqueKey, String concurrencyKey, String sequenceKey, String idSuffix, String parentId, String nameContains, String rerunOf,
-      Boolean isRerun) {
+      Boolean isRerun, String type) {
     JobSearch search = SearchJobs.asked(queue, state, labels, worker, outcome, errorReason, text, createdAfter, createdBefore,
-        new JobSearch.Identifiers(name, uniqueKey, concurrencyKey, sequenceKey, idSuffix, parentId, nameContains, rerunOf, isRerun));
+        new JobSearch.Identifiers(name, uniqueKey, concurrencyKey, sequenceKey, idSuffix, parentId, nameContains, rerunOf, isRerun, type));
     return operations.search().page(context, search, pageSize, pageToken);
   }
 
@@ -66,9 +66,9 @@ public final class JobResource implements JobsApi {
   public CountJobsResponse countJobs(RequestContext context, String groupBy, String queue, String state, String pageToken, String labels,
       String worker, String outcome, String errorReason, String text, OffsetDateTime createdAfter, OffsetDateTime createdBefore, String name,
       String uniqueKey, String concurrencyKey, String sequenceKey, String idSuffix, String parentId, String nameContains, String rerunOf,
-      Boolean isRerun) {
+      Boolean isRerun, String type) {
     JobSearch search = SearchJobs.asked(queue, state, labels, worker, outcome, errorReason, text, createdAfter, createdBefore,
-        new JobSearch.Identifiers(name, uniqueKey, concurrencyKey, sequenceKey, idSuffix, parentId, nameContains, rerunOf, isRerun));
+        new JobSearch.Identifiers(name, uniqueKey, concurrencyKey, sequenceKey, idSuffix, parentId, nameContains, rerunOf, isRerun, type));
     return operations.search().count(context, search, groupBy, pageToken);
   }
 

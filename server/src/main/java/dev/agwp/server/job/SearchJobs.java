@@ -40,7 +40,7 @@ public final class SearchJobs {
   private static final String COUNTS = "counts:";
   private static final String DEPENDENTS = "dependents:";
   private static final String DEPENDENCIES = "dependencies:";
-  private static final List<String> GROUPS = List.of("state", "queue", "outcome", "error_reason", "worker", "label");
+  private static final List<String> GROUPS = List.of("state", "queue", "outcome", "error_reason", "worker", "label", "type");
   /** A job is in a group for each of its labels: a page of counts ends soon after it has so many. */
   private static final int GROUPS_MAX = 10_000;
   private static final int LABELLED_AT_ONCE = 250;

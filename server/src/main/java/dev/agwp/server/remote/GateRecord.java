@@ -64,7 +64,7 @@ final class GateRecord {
           }
         });
     for (Check check : gate.checks()) {
-      ObjectNode entry = check.fields().deepCopy().retain("queue", "after", "payload", "subject_digest", "on_dependency_failure")
+      ObjectNode entry = check.fields().deepCopy().retain("queue", "type", "after", "payload", "subject_digest", "on_dependency_failure")
           .put("name", check.name()).put("optional", check.optional());
       Optional.ofNullable(jobs.reuse().jobs().get(check.name()))
           .ifPresent(job -> entry.put("reused_job_id", job.path("job_id").asText()).put("input_digest", jobs.reuse().digest(check).orElseThrow()));

@@ -14,8 +14,13 @@ import picocli.CommandLine.Spec;
 
 /** Which jobs a command is about. */
 final class JobFilter {
+  private static final int FIRST_MINOR_WITH_TYPES = 10;
+
   @Option(names = "--queue", paramLabel = "NAME", description = "Only jobs in this queue.")
   private String queue;
+
+  @Option(names = "--type", paramLabel = "TYPE", description = "Only jobs of this type.")
+  private String type;
 
   @Option(names = "--state", paramLabel = "STATE",
       description = "Only jobs in this state: queued, claimed, passed, failed, succeeded (passed or failed), dead or cancelled.")
@@ -63,7 +68,7 @@ final class JobFilter {
   }
 
   private boolean isSearch() {
-    return isStateAnOutcome() || !labels.isEmpty() || Stream.of(commit, worker, outcome, error, text, older, newer).anyMatch(Objects::nonNull);
+    return isStateAnOutcome() || !labels.isEmpty() || Stream.of(type, commit, worker, outcome, error, text, older, newer).anyMatch(Objects::nonNull);
   }
 
   /** Tables show the outcome as the state of a succeeded job, so --state accepts it too. */
@@ -74,7 +79,10 @@ final class JobFilter {
   /** By the names that listJobs and changeJobs have for them. */
   ObjectNode fields(Server server) {
     ObjectNode fields = Server.JSON.createObjectNode().put("queue", queue).put("state", state).put("worker", worker).put("error_reason", error)
-        .put("text", text).put("outcome", outcome);
+        .put("text", text).put("outcome", outcome).put("type", type);
+    if (type != null && !server.isAtLeast(FIRST_MINOR_WITH_TYPES)) {
+      throw new CallFailed(404, "Filtering by type needs a server of version 1.10.0 or later.");
+    }
     if (isStateAnOutcome()) {
       fields.put("state", "succeeded").put("outcome", state);
     }

@@ -24,10 +24,11 @@ final class JobText {
     return job.path(job.hasNonNull("attempts_used") ? "attempts_used" : "attempts").asText() + "/" + job.path("max_attempts").asText();
   }
 
-  /** Returns the name, or a preview of the payload if the job has no name. */
+  /** Returns the name, or the type and a preview of the payload if the job has no name. */
   static String name(JsonNode job) {
     JsonNode payload = job.path("payload");
-    return job.path("name").asText(payload.isEmpty() ? "" : Table.startOf(payload.toString(), MAX_PREVIEW_WIDTH));
+    String preview = payload.isEmpty() ? "" : Table.startOf(payload.toString(), MAX_PREVIEW_WIDTH);
+    return job.path("name").asText((job.path("type").asText() + " " + preview).strip());
   }
 
   static String labels(JsonNode job) {

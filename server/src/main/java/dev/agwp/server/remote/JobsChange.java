@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 /** What commands have in common that change all jobs which their options find, once one says so. The server does it, and goes on without them. */
 abstract class JobsChange extends RemoteCommand {
   private static final String CHANGES = "/v1/job-changes";
-  private static final String OPTIONS = "--queue, --state, --label, --commit, --worker, --error, --text, --older, --newer";
+  private static final String OPTIONS = "--queue, --type, --state, --label, --commit, --worker, --error, --text, --older, --newer";
 
   @Mixin
   private JobFilter filter;

@@ -100,7 +100,7 @@ public final class JobsCommand implements Runnable {
   @Command(name = "count", description = "Counts jobs by group, largest group first.")
   static final class Count extends Listing {
     @Option(names = "--by", paramLabel = "FIELD", defaultValue = "state",
-        description = "Group by state, queue, outcome, error_reason, worker or label (default: ${DEFAULT-VALUE}).")
+        description = "Group by state, queue, type, outcome, error_reason, worker or label (default: ${DEFAULT-VALUE}).")
     private String by;
 
     @Mixin

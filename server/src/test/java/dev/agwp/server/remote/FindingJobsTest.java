@@ -106,6 +106,16 @@ final class FindingJobsTest {
   }
 
   @Test
+  void jobs_are_shown_listed_and_changed_by_type() {
+    String mail = api.aQueuedJob("\"type\": \"mail.welcome\"");
+    String other = api.aQueuedJob("\"type\": \"invoice\"");
+
+    assertThat(call("jobs", "list", "--type", "mail.welcome").out()).contains(mail, "mail.welcome").doesNotContain(other);
+    assertThat(call("jobs", "cancel", "--type", "mail.welcome", "--yes").out()).isEqualTo("Changed 1 of 1 job.\n");
+    assertThat(api.job(other).get("state").asText()).isEqualTo("queued");
+  }
+
+  @Test
   void empty_result_repeats_the_filters() {
     assertThat(call("jobs", "list", "--label", "a", "--label", "b", "--text", "disk full", "--limit", "5").err())
         .isEqualTo("No jobs match --label a --label b --text \"disk full\".\n");

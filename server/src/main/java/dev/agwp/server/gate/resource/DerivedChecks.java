@@ -30,7 +30,7 @@ final class DerivedChecks {
     for (JsonNode job : jobs) {
       String name = job.path("name").asText();
       if (!checks.containsKey(name)) {
-        ObjectNode fields = job.<ObjectNode>deepCopy().retain("queue", "payload", "subject_digest", "on_dependency_failure");
+        ObjectNode fields = job.<ObjectNode>deepCopy().retain("queue", "type", "payload", "subject_digest", "on_dependency_failure");
         ArrayNode after = fields.putArray("after");
         job.path("after").valueStream().map(id -> namesById.getOrDefault(id.asText(), "")).filter(checks::containsKey).forEach(after::add);
         checks.put(name, new Check(name, fields, labels(job).anyMatch("gate-optional=true"::equals)));

@@ -50,9 +50,9 @@ public final class JobChangeResource implements JobChangesApi {
   private static void check(Caller caller, ChangeJobsRequest request) {
     boolean labels = request.getLabels() != null && !request.getLabels().isEmpty();
     if (!labels && Stream.of(request.getQueue(), request.getWorker(), request.getErrorReason(), request.getText(), request.getCreatedAfter(),
-        request.getCreatedBefore(), request.getState()).allMatch(Objects::isNull)) {
+        request.getCreatedBefore(), request.getState(), request.getType()).allMatch(Objects::isNull)) {
       throw new ApiException(INVALID_ARGUMENT,
-          "at least one filter is required: queue, state, labels, worker, error_reason, text, created_after or created_before").at("queue");
+          "at least one filter is required: queue, type, state, labels, worker, error_reason, text, created_after or created_before").at("queue");
     }
     boolean moves = request.getPriority() != null || request.getRunAt() != null;
     if (moves != (request.getChange() == JobChangeKind.MOVE)) {

@@ -129,7 +129,7 @@ public final class JobChanges implements AutoCloseable {
   private static JobSearch search(ChangeJobsRequest asked) {
     return new JobSearch(asked.getQueue(), asked.getState() == null ? states(asked.getChange()) : List.of(asked.getState()),
         asked.getLabels() == null ? List.of() : asked.getLabels(), asked.getWorker(), null, asked.getErrorReason(), asked.getText(),
-        Timestamps.toMillis(asked.getCreatedAfter()), Timestamps.toMillis(asked.getCreatedBefore()), JobSearch.Identifiers.ANY);
+        Timestamps.toMillis(asked.getCreatedAfter()), Timestamps.toMillis(asked.getCreatedBefore()), JobSearch.Identifiers.ofType(asked.getType()));
   }
 
   /** Changes as many as there is time for, and answers how far that has come. */

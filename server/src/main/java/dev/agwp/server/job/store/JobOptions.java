@@ -14,8 +14,8 @@ import java.util.Objects;
 @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record JobOptions(Integer retryDelaySeconds, Integer retryDelayMaxSeconds, String nonRetryableReasons, String deadLetterOf, String name,
     List<String> after, String onDependencyFailure, Integer retryJitterPercent, Integer timeoutSeconds, String rerunOf, String subject,
-    SequenceOptions sequence, Submission submission, String supersededBy, String policyBeforeWait) {
-  private static final JobOptions NONE = ofDeadLetter(null, null);
+    SequenceOptions sequence, Submission submission, String supersededBy, String policyBeforeWait, String type) {
+  private static final JobOptions NONE = ofDeadLetter(null, null, null);
 
   /** Null where it says none of this. */
   public static JobOptions of(EnqueueJobRequest request, String parentId) {
@@ -25,22 +25,22 @@ public record JobOptions(Integer retryDelaySeconds, Integer retryDelayMaxSeconds
     String onFailure = waits ? Objects.toString(request.getOnDependencyFailure(), "cancel") : sequence == null ? null : "run";
     JobOptions options = new JobOptions(request.getRetryDelaySeconds(), request.getRetryDelayMaxSeconds(), request.getNonRetryableReasons(), null,
         request.getName(), waits ? request.getAfter() : null, onFailure, request.getRetryJitterPercent(), request.getTimeoutSeconds(), null,
-        request.getSubject(), sequence, Submission.of(request, parentId), null, null);
+        request.getSubject(), sequence, Submission.of(request, parentId), null, null, request.getType());
     return options.equals(NONE) ? null : options;
   }
 
-  public static JobOptions ofDeadLetter(String deadJobId, String subject) {
-    return new JobOptions(null, null, null, deadJobId, null, null, null, null, null, null, subject, null, null, null, null);
+  public static JobOptions ofDeadLetter(String deadJobId, String subject, String type) {
+    return new JobOptions(null, null, null, deadJobId, null, null, null, null, null, null, subject, null, null, null, null, type);
   }
 
   JobOptions comingAfter(List<String> jobIds) {
     return new JobOptions(retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, deadLetterOf, name, jobIds, onDependencyFailure,
-        retryJitterPercent, timeoutSeconds, rerunOf, subject, sequence, submission, supersededBy, policyBeforeWait);
+        retryJitterPercent, timeoutSeconds, rerunOf, subject, sequence, submission, supersededBy, policyBeforeWait, type);
   }
 
   JobOptions asRerunOf(String originalId) {
     return new JobOptions(retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, deadLetterOf, name, after, declaredPolicy(),
-        retryJitterPercent, timeoutSeconds, originalId, subject, sequence, null, null, null);
+        retryJitterPercent, timeoutSeconds, originalId, subject, sequence, null, null, null, type);
   }
 
   /** Waiting for children sets the stored policy to {@code run}, and keeps the producer's choice in {@code policyBeforeWait}. */
@@ -67,6 +67,7 @@ public record JobOptions(Integer retryDelaySeconds, Integer retryDelayMaxSeconds
         .rerunOf(rerunOf)
         .subject(subject)
         .name(name)
+        .type(type)
         .after(after)
         .onDependencyFailure(after == null ? null : declaredPolicy())
         .supersededBy(supersededBy);

@@ -135,6 +135,11 @@ public record JobRow(
     return JobOptions.read(options).subject();
   }
 
+  /** Null if the job has no type. */
+  public String type() {
+    return JobOptions.read(options).type();
+  }
+
   /** The job's {@code parent_id}, or null if it has none. */
   public String parentId() {
     Submission submission = JobOptions.read(options).submission();

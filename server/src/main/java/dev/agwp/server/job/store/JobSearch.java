@@ -40,10 +40,14 @@ public record JobSearch(
    */
   public record LookUp(String by, String value) {}
 
-  /** The name, the keys, the end of the ID, the parent and the original that a job must have. Each may be null. */
+  /** The name, the keys, the end of the ID, the parent, the original and the type that a job must have. Each may be null. */
   public record Identifiers(String name, String uniqueKey, String concurrencyKey, String sequenceKey, String idSuffix, String parentId,
-      String nameContains, String rerunOf, Boolean isRerun) {
-    public static final Identifiers ANY = new Identifiers(null, null, null, null, null, null, null, null, null);
+      String nameContains, String rerunOf, Boolean isRerun, String type) {
+    public static final Identifiers ANY = ofType(null);
+
+    public static Identifiers ofType(String type) {
+      return new Identifiers(null, null, null, null, null, null, null, null, null, type);
+    }
   }
 
   /** When a job was stored. */

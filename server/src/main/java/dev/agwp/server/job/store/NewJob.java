@@ -42,6 +42,11 @@ public record NewJob(
     return options == null ? null : options.name();
   }
 
+  /** Null if the job has no type. */
+  public String type() {
+    return options == null ? null : options.type();
+  }
+
   /** What it waits for: as the caller named it, and after {@link #comingAfter} by ids. */
   public List<String> after() {
     return options == null || options.after() == null ? List.of() : options.after();

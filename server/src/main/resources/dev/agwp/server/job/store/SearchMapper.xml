@@ -171,6 +171,7 @@
     <if test="search.createdAfter != null">and created_at &gt;= #{search.createdAfter}</if>
     <if test="search.createdBefore != null">and created_at &lt; #{search.createdBefore}</if>
     <if test="search.identifiers.name != null">and options->>'name' = #{search.identifiers.name}</if>
+    <if test="search.identifiers.type != null">and options->>'type' = #{search.identifiers.type}</if>
     <if test="search.identifiers.nameContains != null">and <include refid="name_contains"/></if>
     <if test="search.identifiers.rerunOf != null">and options->>'rerun_of' = #{search.identifiers.rerunOf}</if>
     <if test="search.identifiers.isRerun != null">and (options->>'rerun_of' is not null) = #{search.identifiers.isRerun}</if>
@@ -235,7 +236,8 @@
 
   <select id="countBy" resultType="dev.agwp.server.job.store.JobSearch$Group">
     select coalesce(case #{groupBy} when 'state' then state when 'queue' then queue when 'outcome' then outcome
-                                    when 'error_reason' then error_reason when 'worker' then claimed_by when 'label' then labels end, '') as shared,
+                                    when 'error_reason' then error_reason when 'worker' then claimed_by when 'label' then labels
+                                    when 'type' then options->>'type' end, '') as shared,
            count(*) as jobs
       from job
      where seq <include refid="dialect.is_among_ids"/>

@@ -43,6 +43,7 @@ export function enqueueAction(queues, queue = queues.length === 1 ? queues[0] : 
       'fieldset',
       {},
       h('legend', {}, 'Optional'),
+      field('Type', 'type', typed.type, { ...NAME, maxlength: 256 }),
       field('Name', 'name', typed.name, NAME),
       field('Labels (comma-separated)', 'labels', typed.labels),
       INTEGERS.map(([name, label, min, max]) => field(label, name, typed[name], { type: 'number', min, max })),
@@ -105,6 +106,7 @@ function bodyOf(typed, request_id) {
   }
   const labels = typed.labels.split(',').flatMap((label) => label.trim() || []);
   const integers = Object.fromEntries(INTEGERS.filter(([name]) => typed[name]).map(([name]) => [name, Number(typed[name])]));
-  const options = { queue: typed.queue, name: typed.name || undefined, labels: labels.length ? labels : undefined, ...integers, request_id };
+  const names = { type: typed.type || undefined, name: typed.name || undefined };
+  const options = { queue: typed.queue, ...names, labels: labels.length ? labels : undefined, ...integers, request_id };
   return `${JSON.stringify(options).slice(0, -1)},"payload":${payload}}`;
 }

@@ -8,6 +8,7 @@ const PARAMETERS = {
   name: 'name',
   id: 'id',
   queue: 'queue',
+  type: 'type',
   label: 'labels',
   worker: 'worker',
   reason: 'error_reason',
@@ -90,7 +91,7 @@ function formatAge(seconds) {
  * @param {Parameters} parameters
  * @throws {RangeError} for an invalid age or status
  */
-export function apiFilters({ queue, state, labels, worker, outcome, error_reason, text, older, newer }) {
+export function apiFilters({ queue, type, state, labels, worker, outcome, error_reason, text, older, newer }) {
   if (state && !STATUS_FILTERS.some(([, filter]) => filter.state === state)) {
     throw new RangeError(`status: must be one of ${STATUS_FILTERS.map(([status]) => status).join(', ')}, skipped, got ${state}`);
   }
@@ -101,6 +102,6 @@ export function apiFilters({ queue, state, labels, worker, outcome, error_reason
     }
     return seconds && new Date(now() - Number(seconds) * 1000).toISOString();
   };
-  const all = { queue, state, worker, outcome, error_reason, text, labels: labels && splitLabels(labels) };
+  const all = { queue, type, state, worker, outcome, error_reason, text, labels: labels && splitLabels(labels) };
   return Object.fromEntries(Object.entries({ ...all, created_before: ago(older), created_after: ago(newer) }).filter(([, value]) => value));
 }

@@ -14,7 +14,7 @@ const EXIT_NOTICE = /^The script exited with status \d+\./;
 const REPORTS_FAILURE = /^(?!\s+at ).*(\bfail(ed|ures?)?|error|exception)\b/i;
 
 /** The end of a job ID is random; its start is a time that neighbouring jobs share. @param {Job} job */
-export const nameOf = (job) => job.name ?? `Job ${job.job_id.slice(-8)}`;
+export const nameOf = (job) => job.name ?? `${job.type ?? 'Job'} ${job.job_id.slice(-8)}`;
 
 /** @param {string} jobId */
 export const jobAddress = (jobId) => `#/jobs/${encodeURIComponent(jobId)}`;

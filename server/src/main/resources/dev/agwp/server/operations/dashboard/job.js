@@ -174,6 +174,7 @@ function details(job) {
     'Lease expires': when(job.lease_expires_at),
     Finished: when(job.finished_at),
     Timeout: job.timeout_seconds && duration(job.timeout_seconds * 1000),
+    Type: job.type && h('a', { href: jobsAddress({ queue: job.queue, type: job.type }) }, job.type),
     Priority: job.priority || '',
     Labels: job.labels?.map((label) => h('a', { class: 'label', title: label, href: jobsAddress({ labels: label }) }, label)),
     Subject: mono([job.subject, job.subject_digest].filter(Boolean).join(', ')),

@@ -58,6 +58,7 @@ export interface Job {
   summary?: string;
   timeout_seconds?: number;
   traceparent?: string;
+  type?: string;
   unique_key?: string;
   waiting_for?: string;
 }

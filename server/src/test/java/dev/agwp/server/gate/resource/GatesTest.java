@@ -59,6 +59,7 @@ final class GatesTest {
       gate.enqueueAsOldCommand("unit", "ci", 1, payload).complete("ci", "failed", "");
       gate.enqueueAsOldCommand("unit", "debug", 1, payload).complete("debug", "passed", "");
       for (String other : List.of("payload: {v: 1.2, a: 1}", "payload: {a: 1, v: 1.20}",
+          payload + ", type: other",
           payload + ", subject_digest: \"" + GateCalls.INPUT_DIGEST + '"')) {
         gate.enqueueAsOldCommand("unit", "ci", 1, other).complete("ci", "passed", "");
       }

@@ -46,6 +46,7 @@ final class EnqueueDialogTest {
     open("jobs");
     browser.ask(ENQUEUE);
     browser.fill("queue", "imports");
+    browser.fill("type", "csv");
     browser.fill("name", "import-7");
     browser.fill("labels", "team=web, \"");
     browser.fill("priority", "-3");
@@ -61,7 +62,8 @@ final class EnqueueDialogTest {
     submit("labels", "team=web, nightly", "Enqueued import-7 in imports.");
 
     browser.awaitText("Its scheduled time");
-    assertThat(api.get("/v1/jobs").text()).contains(payload, "\"priority\":-3", "\"max_attempts\":2", "\"team=web\"", "\"nightly\"");
+    assertThat(api.get("/v1/jobs").text()).contains(payload, "\"priority\":-3", "\"max_attempts\":2", "\"team=web\"", "\"nightly\"",
+        "\"type\":\"csv\"");
     assertThat(jobs()).hasSize(1);
   }
 

@@ -57,6 +57,17 @@ final class JobSearchTest {
   }
 
   @Test
+  void unnamed_jobs_show_their_type_and_are_found_by_it() throws IOException {
+    String mail = api.aQueuedJob("\"type\": \"mail.welcome\"");
+    api.aQueuedJob("\"type\": \"invoice\"");
+    open("jobs");
+
+    search("type:mail.welcome", "1 job, newest first");
+    assertThat(names()).isEqualTo(List.of("mail.welcome " + shortId(mail)));
+    browser.checkLooks("search-type");
+  }
+
+  @Test
   void bulk_operations_never_drop_a_name_or_id_filter() throws IOException {
     String unit = dead("unit", "exit 1");
     String lint = dead("lint", "timeout");

@@ -41,6 +41,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param onDependencyFailure The `on_dependency_failure` of its job.
  * @param inputDigest The digest of the check's inputs for this commit, as `sha256:` followed by 64 lower-case hex digits.
  * @param reusedJobId A job that findReusableResults returned for the queue and `input_digest`, 1 to 64 characters of `A-Z a-z 0-9 _ -`. It counts while the check has no job of its own, and until its inputs fail, its key is revoked or retention deletes it.
+ * @param type The `type` of its job, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. If omitted, the job must have no type.
  */
 data class GateCheckDefinition(
     /* The name of the check and of its job, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Must be unique within the gate.  */
@@ -86,7 +87,12 @@ data class GateCheckDefinition(
     /* A job that findReusableResults returned for the queue and `input_digest`, 1 to 64 characters of `A-Z a-z 0-9 _ -`. It counts while the check has no job of its own, and until its inputs fail, its key is revoked or retention deletes it.  */
     @param:JsonProperty("reused_job_id")
     @get:JsonProperty("reused_job_id")
-    val reusedJobId: kotlin.String? = null
+    val reusedJobId: kotlin.String? = null,
+
+    /* The `type` of its job, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. If omitted, the job must have no type. */
+    @param:JsonProperty("type")
+    @get:JsonProperty("type")
+    val type: kotlin.String? = null
 
 ) {
     /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
@@ -101,5 +107,6 @@ data class GateCheckDefinition(
         subjectDigest: kotlin.String? = null,
         onDependencyFailure: DependencyFailure? = null,
         inputDigest: kotlin.String? = null,
-    ) : this(name, queue, after, optional, payload, subjectDigest, onDependencyFailure, inputDigest, null)
+        reusedJobId: kotlin.String? = null,
+    ) : this(name, queue, after, optional, payload, subjectDigest, onDependencyFailure, inputDigest, reusedJobId, null)
 }
