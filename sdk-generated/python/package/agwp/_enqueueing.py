@@ -9,7 +9,7 @@ from agwp._call import Call
 from agwp._throttle import ThrottledWarning
 
 # A server that supports one of these fields returns it in the job.
-_ECHOED = ("request_id", "sequence_key", "start_by", "delay_seconds")
+_ECHOED = ("type", "request_id", "sequence_key", "start_by", "delay_seconds")
 
 
 def jobs_in(call: Call[Any], sent: dict[str, Any] | None) -> list[dict[str, Any]]:

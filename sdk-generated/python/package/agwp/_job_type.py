@@ -16,7 +16,7 @@ P = TypeVar("P")
 
 
 class JobOptions(TypedDict, total=False):
-    """The fields of :class:`EnqueueJobRequest` except ``queue`` and ``payload``. None leaves a field to the server's default."""
+    """The fields of :class:`EnqueueJobRequest` except ``queue``, ``type`` and ``payload``. None leaves a field to the server's default."""
 
     after: list[str] | None
     concurrency_key: str | None
@@ -50,24 +50,33 @@ class JobType(Generic[P]):
     Args:
         queue: 1 to 128 characters of ``A-Z a-z 0-9 . _ : -``.
         payload_type: a pydantic model, a dataclass, or another type that pydantic encodes as a JSON object.
+        type_name: the ``type`` of its jobs, which lets job types share a queue. 1 to 256 characters of ``A-Z a-z 0-9 . _ : -``. Defaults to none.
         strict: whether to reject a payload that a handler would not receive as it was sent, such as a subclass or a model with an excluded
             field. Defaults to False: the first such payload causes a warning. :func:`agwp.testing.run_handler` is strict for such a type too.
         defaults: fields for every job of this type, such as ``max_attempts=3``.
 
-    Raises ``ValueError`` if the queue or a default is invalid.
+    Raises ``ValueError`` if the queue, the type name or a default is invalid.
     """
 
-    def __init__(self, queue: str, payload_type: type[P], *, strict: bool = False, **defaults: Unpack[JobOptions]) -> None:
+    def __init__(
+        self, queue: str, payload_type: type[P], *, type_name: str | None = None, strict: bool = False, **defaults: Unpack[JobOptions]
+    ) -> None:
         self._queue = queue
+        self._type_name = type_name
         self._payload_type = payload_type
         self._codec = Codec(payload_type, "payload", queue, strict)
         self._defaults = defaults
-        request_with(self, {}, {})  # Validates the queue and the defaults.
+        request_with(self, {}, {})  # Validates the queue, the type name and the defaults.
 
     @property
     def queue(self) -> str:
         """The queue of this type's jobs."""
         return self._queue
+
+    @property
+    def type_name(self) -> str | None:
+        """The ``type`` of this type's jobs, or None."""
+        return self._type_name
 
     def request(self, payload: P, **overrides: Unpack[JobOptions]) -> EnqueueJobRequest:
         """Returns the request for one job, for example for ``client.enqueue_jobs(jobs=[...])``. ``overrides`` replace the type's defaults.
@@ -97,7 +106,8 @@ class JobType(Generic[P]):
         return self._codec.decode(payload, payload.literals if isinstance(payload, ReceivedObject) else {})
 
     def __repr__(self) -> str:
-        return f"JobType({self._queue!r}, {getattr(self._payload_type, '__name__', self._payload_type)})"
+        named = "" if self._type_name is None else f", type_name={self._type_name!r}"
+        return f"JobType({self._queue!r}, {getattr(self._payload_type, '__name__', self._payload_type)}{named})"
 
 
 def codec_of(job_type: JobType[P]) -> Codec[P]:
@@ -106,4 +116,6 @@ def codec_of(job_type: JobType[P]) -> Codec[P]:
 
 def request_with(job_type: JobType[P], payload: dict[str, object], overrides: JobOptions) -> EnqueueJobRequest:
     fields: dict[str, object] = {**job_type._defaults, **overrides}  # pyright: ignore[reportPrivateUsage]  # Private only to users.
-    return EnqueueJobRequest.model_validate(dict(queue=job_type.queue, payload=payload, **fields))
+    if "type" in fields:
+        raise ValueError("type cannot be a default or an override: set type_name on the JobType")
+    return EnqueueJobRequest.model_validate(dict(queue=job_type.queue, type=job_type.type_name, payload=payload, **fields))

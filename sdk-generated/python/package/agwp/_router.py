@@ -14,6 +14,7 @@ from agwp._generated.messages import Attestation
 from agwp._job_type import JobType, codec_of
 from agwp._message import literals_of
 from agwp._outcome import Outcome, cut
+from agwp._unknown_type import UnknownTypeHandler
 from agwp._worker.claim import ClaimedJob, claim_of
 from agwp._worker.steps import WaitingForChildren
 from agwp._worker.threaded import is_async
@@ -42,26 +43,32 @@ class JobFailed(Exception):
 
 class _Routes:
     def __init__(self) -> None:
-        self._routes: dict[str, tuple[JobType[Any], Callable[[Any, ClaimedJob], object]]] = {}
+        self._routes: dict[tuple[str, str | None], tuple[JobType[Any], Callable[[Any, ClaimedJob], object]]] = {}
+        self._unknown_type = UnknownTypeHandler()
 
     @property
     def queues(self) -> list[str]:
         """The queues that have a handler so far. Pass them to the worker."""
-        return list(self._routes)
+        return list(dict.fromkeys(queue for queue, _ in self._routes))
 
     def _add(self, job_type: JobType[P], handler: Callable[[P, ClaimedJob], object]) -> None:
-        if job_type.queue in self._routes:
-            raise ValueError(f"the queue {job_type.queue!r} already has a handler")
+        key = (job_type.queue, job_type.type_name)
+        if key in self._routes:
+            named = "" if job_type.type_name is None else f" for the type {job_type.type_name!r}"
+            raise ValueError(f"the queue {job_type.queue!r} already has a handler{named}")
         try:
             inspect.signature(handler, follow_wrapped=False).bind(None, None)
         except TypeError as error:
             raise ValueError(f"the handler of {job_type!r} must accept two arguments, the payload and the claimed job: {error}") from None
-        self._routes[job_type.queue] = (job_type, handler)
+        self._routes[key] = (job_type, handler)
 
     def _call_handler(self, job: ClaimedJob) -> object:
-        if job.job.queue not in self._routes:
+        key = (job.job.queue, job.job.type)
+        if key not in self._routes:
+            if job.job.type is not None:
+                return self._unknown_type(job)
             raise LookupError(f"the router has no handler for the queue {job.job.queue!r}")
-        job_type, handler = self._routes[job.job.queue]
+        job_type, handler = self._routes[key]
         claim_of(job).is_type_strict = codec_of(job_type).strict
         try:
             payload = job_type.decode(ReceivedObject(job.payload, literals_of(job.job)))
@@ -72,11 +79,12 @@ class _Routes:
 
 
 class Router(_Routes):
-    """A handler for :class:`Worker` that decodes each job's payload and calls the typed handler of its queue.
+    """A handler for :class:`Worker` that decodes each job's payload and calls the typed handler of its queue and type.
 
     A typed handler receives the payload and the :class:`ClaimedJob`. If it returns, the job passes: a model, dataclass or dict becomes the
     result, and another value except None becomes ``{"value": ...}``. It can also return an :class:`Outcome` or raise :class:`JobFailed`. Other
-    exceptions are retried. A payload that does not decode makes the job ``dead``, with the reason ``invalid_payload``.
+    exceptions are retried. A payload that does not decode makes the job ``dead``, with the reason ``invalid_payload``. A job whose type has
+    no handler is postponed.
 
     Args:
         middleware: functions ``(job, call_next)`` that wrap decoding and the handler, outermost first. Each returns an :class:`Outcome`,
@@ -93,7 +101,7 @@ class Router(_Routes):
     def handler(self, job_type: JobType[P]) -> Callable[[Callable[[P, ClaimedJob], R]], Callable[[P, ClaimedJob], R]]:
         """Returns a decorator that registers a handler and returns it unchanged.
 
-        The decorator raises ``ValueError`` if the queue already has a handler, or if the handler is ``async`` or does not accept two arguments.
+        The decorator raises ``ValueError`` if the job type already has a handler, or if the handler is ``async`` or does not accept two arguments.
         """
 
         def register(handler: Callable[[P, ClaimedJob], R]) -> Callable[[P, ClaimedJob], R]:
@@ -104,7 +112,7 @@ class Router(_Routes):
         return register
 
     def __call__(self, job: ClaimedJob) -> Outcome:
-        """Runs the middleware and the handler. Raises ``LookupError`` if the job's queue has no handler."""
+        """Runs the middleware and the handler. Raises ``LookupError`` for a job without a type if its queue has no unnamed job type."""
         try:
             return self._chain(job)
         except JobFailed as failed:
@@ -131,7 +139,7 @@ class AsyncRouter(_Routes):
     def handler(self, job_type: JobType[P]) -> Callable[[Callable[[P, ClaimedJob], Awaitable[R]]], Callable[[P, ClaimedJob], Awaitable[R]]]:
         """Returns a decorator that registers a handler and returns it unchanged.
 
-        The decorator raises ``ValueError`` if the queue already has a handler, or if the handler does not accept two arguments.
+        The decorator raises ``ValueError`` if the job type already has a handler, or if the handler does not accept two arguments.
         """
 
         def register(handler: Callable[[P, ClaimedJob], Awaitable[R]]) -> Callable[[P, ClaimedJob], Awaitable[R]]:
@@ -141,7 +149,7 @@ class AsyncRouter(_Routes):
         return register
 
     async def __call__(self, job: ClaimedJob) -> Outcome:
-        """Runs the middleware and the handler. Raises ``LookupError`` if the job's queue has no handler."""
+        """Runs the middleware and the handler. Raises ``LookupError`` for a job without a type if its queue has no unnamed job type."""
         try:
             return await self._chain(job)
         except JobFailed as failed:

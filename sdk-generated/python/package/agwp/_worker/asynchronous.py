@@ -171,6 +171,10 @@ class AsyncWorker:
             return ended
 
 
+def threaded_worker(worker: AsyncWorker) -> Worker:
+    return worker._worker  # pyright: ignore[reportPrivateUsage]  # Private only to users.
+
+
 def _on_the_loop(work: Coroutine[None, None, _T], loop: asyncio.AbstractEventLoop) -> _T:
     """What comes after the last tasks of a loop were cancelled is cancelled too: nobody would run it."""
     try:

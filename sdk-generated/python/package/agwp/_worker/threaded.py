@@ -178,6 +178,7 @@ class Worker:
         self._closing = False
         self._was_answered = False
         self._draining = False
+        self._stops_when_empty = False
         self._error: Optional[BaseException] = None
 
     def run(self) -> None:
@@ -319,6 +320,9 @@ class Worker:
                 else:
                     self._add_to(self._slots, claims)
                 if not claims:
+                    # A job that was running during the claim may have enqueued another.
+                    if self._stops_when_empty and free == self._capacity:
+                        return
                     with self._changed:
                         self._changed.wait_for(lambda: self._closing, next_at - time.monotonic())
         except BaseException as error:  # run() raises it on the caller's thread.
@@ -575,6 +579,12 @@ def end_grace(worker: Worker) -> None:
     worker._draining = True  # pyright: ignore[reportPrivateUsage]  # Hidden from users, not from its own module.
     for claim in worker._held():  # pyright: ignore[reportPrivateUsage]
         claim.stop_handler()
+
+
+def stop_when_empty(worker: Worker) -> None:
+    """Makes :meth:`Worker.run` return when the worker is idle and no job becomes claimable within a second."""
+    worker._stops_when_empty = True  # pyright: ignore[reportPrivateUsage]
+    worker._wait = 1  # pyright: ignore[reportPrivateUsage]
 
 
 def tell_unanswered(worker: Worker) -> None:
