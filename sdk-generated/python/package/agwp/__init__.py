@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from agwp._fencing_guard import FencingGuard as FencingGuard
     from agwp._file_lease import FileLease as FileLease
     from agwp._generated.messages import *
-    from agwp._job_type import JobOptions as JobOptions, JobType as JobType
+    from agwp._job_type import JobOptions as JobOptions, JobType as JobType, JobTypeWithResult as JobTypeWithResult
     from agwp._outcome import Outcome as Outcome
     from agwp._results import JobResult as JobResult, JobResults as JobResults
     from agwp._router import (
@@ -39,6 +39,12 @@ if TYPE_CHECKING:
     )
     from agwp._statement import job_statement as job_statement
     from agwp._states import JobState as JobState
+    from agwp._typed_result import (
+        InvalidResult as InvalidResult,
+        JobNotFinished as JobNotFinished,
+        JobNotPassed as JobNotPassed,
+        ResultError as ResultError,
+    )
     from agwp._worker.asynchronous import AsyncWorker as AsyncWorker
     from agwp._worker.claim import ClaimedJob as ClaimedJob
     from agwp._worker.log import LogWriter as LogWriter
@@ -65,17 +71,22 @@ _HOMES = {
     "FieldError": "_errors",
     "FileLease": "_file_lease",
     "Handler": "_router",
+    "InvalidResult": "_typed_result",
     "JobFailed": "_router",
+    "JobNotFinished": "_typed_result",
+    "JobNotPassed": "_typed_result",
     "JobOptions": "_job_type",
     "JobResult": "_results",
     "JobResults": "_results",
     "JobState": "_states",
     "JobType": "_job_type",
+    "JobTypeWithResult": "_job_type",
     "LogWriter": "_worker.log",
     "LostClaim": "_errors",
     "Middleware": "_router",
     "NoAnswer": "_errors",
     "Outcome": "_outcome",
+    "ResultError": "_typed_result",
     "Router": "_router",
     "UnfencedServer": "_errors",
     "WaitingForChildren": "_worker.steps",

@@ -24,6 +24,7 @@ _CONCURRENCY_MAX = 1000
 
 A = TypeVar("A")
 P = TypeVar("P")
+R = TypeVar("R")
 
 
 class AsyncClient(AsyncOperations):
@@ -80,6 +81,10 @@ class AsyncClient(AsyncOperations):
                 if job.finished_at is not None or (pause := schedule.pause()) is None:
                     return job
             await asyncio.sleep(pause)
+
+    async def await_result(self, job_type: agwp.JobTypeWithResult[P, R], job_id: str, timeout: float) -> R:
+        """See :meth:`Client.await_result`."""
+        return job_type.result_of(await self.await_job(job_id, timeout))
 
     async def close(self) -> None:
         """As :meth:`Client.close`."""

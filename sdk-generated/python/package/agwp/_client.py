@@ -22,6 +22,7 @@ from agwp._transport import Transport
 
 A = TypeVar("A")
 P = TypeVar("P")
+R = TypeVar("R")
 
 
 def _authorities(ca_file: Union[str, os.PathLike[str]]) -> str:
@@ -108,6 +109,10 @@ class Client(Operations):
                 continue
             if job.finished_at is not None or (pause := schedule.pause()) is None or not self._transport.sleep(pause):
                 return job
+
+    def await_result(self, job_type: agwp.JobTypeWithResult[P, R], job_id: str, timeout: float) -> R:
+        """Waits as :meth:`await_job` does, and returns the job's decoded result. Also raises as :meth:`JobTypeWithResult.result_of` does."""
+        return job_type.result_of(self.await_job(job_id, timeout))
 
     def close(self) -> None:
         """Ends the pauses between tries and the kept connections; calls that pause then raise what the last try did."""

@@ -7,7 +7,7 @@ import json
 import logging
 from typing import Generic, TypeVar, cast
 
-from pydantic import AliasChoices, BaseModel, TypeAdapter
+from pydantic import AliasChoices, BaseModel, TypeAdapter, ValidationError
 
 from agwp._difference import difference
 from agwp._exact_json import Literals, quote_decimals
@@ -35,7 +35,7 @@ class Codec(Generic[T]):
         # A field of type Any can change its Python type, as from UUID to str, and still have the same JSON. So does a secret, which pydantic masks.
         if decoded != value and (_unordered(self._dump(decoded)) != _unordered(encoded) or _MASKED_SECRET in json.dumps(encoded)):
             raise ValueError(f"a worker would decode another {self._field} for queue {self._queue}; check for secret types and one-way aliases")
-        if not self._warned and (changed := self._difference(value, decoded)):
+        if not self._warned and (changed := self.difference(value, decoded)):
             problem = f"the {self._field} for queue {self._queue} would not arrive as sent: {changed}"
             if self.strict:
                 raise ValueError(problem)
@@ -61,7 +61,8 @@ class Codec(Generic[T]):
             # The type's own validators or serializers require the float.
             return value
 
-    def _difference(self, sent: T, received: T) -> str | None:
+    def difference(self, sent: T, received: T) -> str | None:
+        """Returns the first difference between a value and its decoded copy, or None."""
         try:
             return difference(sent, received, self._field)
         except (ValueError, TypeError, RecursionError) as error:
@@ -74,6 +75,11 @@ class Codec(Generic[T]):
 
     def _dump(self, value: T) -> object:
         return self._adapter.dump_python(value, mode="json", by_alias=True, round_trip=True, warnings="error")
+
+
+def problems_of(invalid: ValidationError, field: str) -> str:
+    """Lists the errors without the invalid values, which may be secret."""
+    return "; ".join(f"{'.'.join(map(str, error['loc'])) or field}: {error['msg']}" for error in invalid.errors())
 
 
 def _attributes(value: object) -> object:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import Generic, TypeVar, cast
+from typing import Any, Generic, TypeVar, cast, overload
 
 from typing_extensions import TypedDict, Unpack
 
@@ -11,8 +11,10 @@ from agwp._codec import Codec
 from agwp._exact_json import ReceivedObject
 from agwp._generated.messages import DependencyFailure, EnqueueJobRequest, Job, SequenceMode
 from agwp._message import json_of, literals_of, to_send
+from agwp._typed_result import result_of
 
 P = TypeVar("P")
+R = TypeVar("R")
 
 
 class JobOptions(TypedDict, total=False):
@@ -78,6 +80,20 @@ class JobType(Generic[P]):
         """The ``type`` of this type's jobs, or None."""
         return self._type_name
 
+    @overload
+    def with_result(self, result_type: type[R]) -> JobTypeWithResult[P, R]: ...
+
+    @overload
+    def with_result(self, result_type: object) -> JobTypeWithResult[P, Any]: ...
+
+    def with_result(self, result_type: Any) -> JobTypeWithResult[P, Any]:
+        """Returns a copy of this job type that declares its result, for :meth:`Client.await_result`.
+
+        ``result_type`` is any type that pydantic can decode, such as a dataclass or ``int``. If a handler passes with a result that would not
+        arrive as sent in that type, the attempt fails. Type checkers cannot infer a union, so annotate the variable in that case.
+        """
+        return JobTypeWithResult(self, result_type)
+
     def request(self, payload: P, **overrides: Unpack[JobOptions]) -> EnqueueJobRequest:
         """Returns the request for one job, for example for ``client.enqueue_jobs(jobs=[...])``. ``overrides`` replace the type's defaults.
 
@@ -108,6 +124,28 @@ class JobType(Generic[P]):
     def __repr__(self) -> str:
         named = "" if self._type_name is None else f", type_name={self._type_name!r}"
         return f"JobType({self._queue!r}, {getattr(self._payload_type, '__name__', self._payload_type)}{named})"
+
+
+class JobTypeWithResult(JobType[P], Generic[P, R]):
+    """A job type that declares its result type. :meth:`JobType.with_result` creates it."""
+
+    def __init__(self, job_type: JobType[P], result_type: type[R]) -> None:
+        vars(self).update(vars(job_type))
+        self._result_codec = Codec(result_type, "result", job_type.queue, strict=True)
+
+    def result_of(self, job: Job) -> R:
+        """Returns the decoded result of a job that has passed, for example of a child from :meth:`ClaimedJob.children`.
+
+        Raises:
+            InvalidResult: the job has another type, or its result does not decode.
+            JobNotFinished: the job has not finished.
+            JobNotPassed: the job failed, is dead or was cancelled.
+        """
+        return result_of(job, self.type_name, self._result_codec)
+
+
+def result_codec_of(job_type: JobTypeWithResult[P, R]) -> Codec[R]:
+    return job_type._result_codec  # pyright: ignore[reportPrivateUsage]  # Private only to users.
 
 
 def codec_of(job_type: JobType[P]) -> Codec[P]:

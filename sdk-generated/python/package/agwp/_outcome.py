@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 from typing import Any, Dict, Optional, Union, cast
 
+from pydantic_core import PydanticSerializationError
+
 from agwp._generated.messages import Attestation, CompleteJobRequest, FailJobRequest, JobOutcome, ReleaseJobRequest
-from agwp._message import encode_scalar
+from agwp._message import encode_scalar, encode_typed
 
 TEXT_CHARS_MAX = 4096
 
@@ -31,6 +34,8 @@ class Outcome:
     """
 
     _release: Optional[ReleaseJobRequest] = None
+    # The result as the handler supplied it, which a router compares with the declared result type.
+    _typed_result: object = None
 
     def __init__(self, completion: Optional[CompleteJobRequest], failure: Optional[FailJobRequest]) -> None:
         self._completion = completion
@@ -41,7 +46,7 @@ class Outcome:
         cls,
         summary: Optional[str] = None,
         *,
-        result: Optional[Dict[str, Any]] = None,
+        result: object = None,
         attestation: Optional[Attestation] = None,
         log_url: Optional[str] = None,
     ) -> "Outcome":
@@ -49,7 +54,8 @@ class Outcome:
 
         Args:
             summary: for people, at most 4096 characters.
-            result: what was found, for programs: at most 256 KiB as JSON, nested at most 64 deep.
+            result: what was found, for programs: at most 256 KiB as JSON, nested at most 64 deep. A model, a dataclass or another value
+                is encoded as if a typed handler had returned it.
             attestation: the evidence, ``Attestation(media_type="application/vnd.in-toto+json", body=b"...")``; 1 byte to 1 MiB, stored
                 byte for byte.
             log_url: where the log is, an http or https URL of at most 2048 characters.
@@ -61,7 +67,7 @@ class Outcome:
         cls,
         summary: Optional[str] = None,
         *,
-        result: Optional[Dict[str, Any]] = None,
+        result: object = None,
         attestation: Optional[Attestation] = None,
         log_url: Optional[str] = None,
     ) -> "Outcome":
@@ -100,17 +106,17 @@ class Outcome:
         cls,
         outcome: JobOutcome,
         summary: Optional[str],
-        result: Optional[Dict[str, Any]],
+        result: object,
         attestation: Optional[Attestation],
         log_url: Optional[str],
     ) -> "Outcome":
-        # What is no JSON is told to the handler, which made it.
-        if result is not None:
-            json.dumps(result, allow_nan=False, default=encode_scalar)
-        return cls(
-            CompleteJobRequest(worker=_ANY_LABEL, outcome=outcome, summary=summary, result=result, attestation=attestation, log_url=log_url),
+        stored = _stored_form(result)
+        completed = cls(
+            CompleteJobRequest(worker=_ANY_LABEL, outcome=outcome, summary=summary, result=stored, attestation=attestation, log_url=log_url),
             None,
         )
+        completed._typed_result = result
+        return completed
 
     @property
     def verdict(self) -> str:
@@ -151,6 +157,38 @@ class Outcome:
         if self._failure is None:
             return f"Outcome({self.verdict}, {self.text!r})"
         return f"Outcome({'dead' if self._failure.terminal else 'retry'}, {self.reason!r}, {self.text!r})"
+
+
+def encode_result(value: object) -> Optional[dict[str, Any]]:
+    """Returns the stored form of a typed result: an object as it is, None for null, and another value as ``{"value": ...}``."""
+    encoded = encode_typed(value)
+    if encoded is None:
+        return None
+    return cast("dict[str, Any]", encoded) if isinstance(encoded, dict) else {"value": encoded}
+
+
+def _stored_form(result: object) -> Optional[dict[str, Any]]:
+    """Keeps a dict that is already JSON unchanged. Raises ``TypeError`` for a value that has no JSON form, and ``ValueError`` for NaN."""
+    if result is None:
+        return None
+    if _has_string_keys(result):
+        with contextlib.suppress(TypeError):
+            json.dumps(result, allow_nan=False, default=encode_scalar)
+            return cast("dict[str, Any]", result)
+    try:
+        stored = encode_result(result)
+    except PydanticSerializationError as error:
+        raise TypeError(f"the result is not JSON serializable: {error}") from error
+    json.dumps(stored, allow_nan=False)
+    return stored
+
+
+def _has_string_keys(value: object) -> bool:
+    return isinstance(value, dict) and all(isinstance(key, str) for key in cast("dict[object, object]", value))
+
+
+def typed_result_of(outcome: Outcome) -> object:
+    return outcome._typed_result  # pyright: ignore[reportPrivateUsage]  # Private only to users.
 
 
 def request_of(outcome: Outcome) -> Union[CompleteJobRequest, FailJobRequest, ReleaseJobRequest]:

@@ -1,19 +1,23 @@
 """Routes claimed jobs through middleware to typed handlers."""
 
+# The overloads of `handler` overlap on purpose: a declared result restricts what the handler may return.
+# mypy: disable-error-code="overload-overlap"
+
 from __future__ import annotations
 
 import inspect
 from collections.abc import Awaitable, Sequence
-from typing import Any, Callable, TypeVar, cast
+from typing import Any, Callable, TypeVar, cast, overload
 
 from pydantic import ValidationError
-from pydantic_core import to_jsonable_python
 
+from agwp._codec import problems_of
 from agwp._exact_json import ReceivedObject
 from agwp._generated.messages import Attestation
-from agwp._job_type import JobType, codec_of
+from agwp._job_type import JobType, JobTypeWithResult, codec_of, result_codec_of
 from agwp._message import literals_of
-from agwp._outcome import Outcome, cut
+from agwp._outcome import Outcome, cut, encode_result, typed_result_of
+from agwp._typed_result import check_result
 from agwp._unknown_type import UnknownTypeHandler
 from agwp._worker.claim import ClaimedJob, claim_of
 from agwp._worker.steps import WaitingForChildren
@@ -34,9 +38,7 @@ class JobFailed(Exception):
     The arguments are those of :meth:`Outcome.failed`, except that a summary is truncated to 4096 characters.
     """
 
-    def __init__(
-        self, summary: str, *, result: dict[str, Any] | None = None, attestation: Attestation | None = None, log_url: str | None = None
-    ) -> None:
+    def __init__(self, summary: str, *, result: object = None, attestation: Attestation | None = None, log_url: str | None = None) -> None:
         super().__init__(summary)
         self.outcome: Outcome = Outcome.failed(cut(summary), result=result, attestation=attestation, log_url=log_url)
 
@@ -73,9 +75,17 @@ class _Routes:
         try:
             payload = job_type.decode(ReceivedObject(job.payload, literals_of(job.job)))
         except ValidationError as invalid:
-            problems = (f"{'.'.join(map(str, error['loc'])) or 'payload'}: {error['msg']}" for error in invalid.errors())
-            return Outcome.dead("invalid_payload", cut("; ".join(problems)))
+            return Outcome.dead("invalid_payload", cut(problems_of(invalid, "payload")))
         return handler(payload, job)
+
+    def _checked_outcome(self, job: ClaimedJob, returned: object) -> Outcome:
+        outcome = _to_outcome(returned)
+        if outcome.verdict == "passed":
+            job_type, _ = self._routes[job.job.queue, job.job.type]
+            if isinstance(job_type, JobTypeWithResult):
+                value = typed_result_of(returned) if isinstance(returned, Outcome) else returned
+                check_result(value, outcome.result, result_codec_of(cast("JobTypeWithResult[Any, object]", job_type)))
+        return outcome
 
 
 class Router(_Routes):
@@ -98,7 +108,15 @@ class Router(_Routes):
             _require_sync(each)
             self._chain = _wrap(position, each, self._chain)
 
-    def handler(self, job_type: JobType[P]) -> Callable[[Callable[[P, ClaimedJob], R]], Callable[[P, ClaimedJob], R]]:
+    @overload
+    def handler(
+        self, job_type: JobTypeWithResult[P, R]
+    ) -> Callable[[Callable[[P, ClaimedJob], R | Outcome]], Callable[[P, ClaimedJob], R | Outcome]]: ...
+
+    @overload
+    def handler(self, job_type: JobType[P]) -> Callable[[Callable[[P, ClaimedJob], R]], Callable[[P, ClaimedJob], R]]: ...
+
+    def handler(self, job_type: JobType[P]) -> Callable[[Callable[[P, ClaimedJob], Any]], Callable[[P, ClaimedJob], Any]]:
         """Returns a decorator that registers a handler and returns it unchanged.
 
         The decorator raises ``ValueError`` if the job type already has a handler, or if the handler is ``async`` or does not accept two arguments.
@@ -120,7 +138,7 @@ class Router(_Routes):
 
     def _handle(self, job: ClaimedJob) -> Outcome:
         try:
-            return _to_outcome(self._call_handler(job))
+            return self._checked_outcome(job, self._call_handler(job))
         except JobFailed as failed:
             return failed.outcome
         except WaitingForChildren:
@@ -136,7 +154,15 @@ class AsyncRouter(_Routes):
         for position, each in reversed(list(enumerate(middleware, 1))):
             self._chain = _wrap_async(position, each, self._chain)
 
-    def handler(self, job_type: JobType[P]) -> Callable[[Callable[[P, ClaimedJob], Awaitable[R]]], Callable[[P, ClaimedJob], Awaitable[R]]]:
+    @overload
+    def handler(
+        self, job_type: JobTypeWithResult[P, R]
+    ) -> Callable[[Callable[[P, ClaimedJob], Awaitable[R | Outcome]]], Callable[[P, ClaimedJob], Awaitable[R | Outcome]]]: ...
+
+    @overload
+    def handler(self, job_type: JobType[P]) -> Callable[[Callable[[P, ClaimedJob], Awaitable[R]]], Callable[[P, ClaimedJob], Awaitable[R]]]: ...
+
+    def handler(self, job_type: JobType[P]) -> Callable[[Callable[[P, ClaimedJob], Awaitable[Any]]], Callable[[P, ClaimedJob], Awaitable[Any]]]:
         """Returns a decorator that registers a handler and returns it unchanged.
 
         The decorator raises ``ValueError`` if the job type already has a handler, or if the handler does not accept two arguments.
@@ -158,7 +184,7 @@ class AsyncRouter(_Routes):
     async def _handle(self, job: ClaimedJob) -> Outcome:
         try:
             returned = self._call_handler(job)
-            return _to_outcome(await returned if inspect.isawaitable(returned) else returned)
+            return self._checked_outcome(job, await returned if inspect.isawaitable(returned) else returned)
         except JobFailed as failed:
             return failed.outcome
         except WaitingForChildren:
@@ -198,8 +224,4 @@ def _to_outcome(returned: object) -> Outcome:
     if inspect.isgenerator(returned):
         # Its return value, which can be a failed outcome, would be lost.
         raise TypeError("the handler returned a generator; it must finish its work and return the result")
-    # NaN stays NaN instead of becoming null, so that Outcome rejects it.
-    value: object = to_jsonable_python(returned, by_alias=True, inf_nan_mode="constants")
-    if value is None:
-        return Outcome.passed()
-    return Outcome.passed(result=cast("dict[str, Any]", value) if isinstance(value, dict) else {"value": value})
+    return Outcome.passed(result=encode_result(returned))

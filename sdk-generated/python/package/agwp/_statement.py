@@ -6,7 +6,7 @@ import hashlib
 from collections.abc import Mapping
 
 from agwp._canonical_json import canonical_json
-from agwp._message import json_of, literals_of
+from agwp._message import encode_typed, json_of, literals_of
 from agwp._worker.claim import ClaimedJob
 
 
@@ -16,9 +16,9 @@ def job_statement(job: ClaimedJob, *, passed: bool, extra: Mapping[str, object] 
     The payload digest covers the job's whole payload, with its exact decimals, so do not modify ``job.payload``.
 
     Args:
-        job: supplies the subjects, the claim, the check name and the payload.
+        job: supplies the subjects, the claim, the check name, the type and the payload.
         passed: whether the predicate's ``result`` is ``PASSED`` or ``FAILED``.
-        extra: additional predicate fields, such as ``{"exit_code": 0}``.
+        extra: additional predicate fields, such as ``{"exit_code": 0}``. A model or dataclass among them is encoded as in a result.
 
     Raises ``ValueError`` if the job has neither ``subject`` nor ``subject_digest``, or if ``extra`` is not JSON or replaces a standard field.
     """
@@ -37,7 +37,9 @@ def job_statement(job: ClaimedJob, *, passed: bool, extra: Mapping[str, object] 
         "result": "PASSED" if passed else "FAILED",
         "payload_digest": {"sha256": hashlib.sha256(canonical_json(job.payload, literals_of(job.job)).encode()).hexdigest()},
     }
-    extra = extra or {}
+    if job.job.type is not None:
+        predicate["job_type"] = job.job.type
+    extra = {name: encode_typed(value) for name, value in (extra or {}).items()}
     if replaced := sorted(predicate.keys() & extra.keys()):
         raise ValueError(f"extra must not replace standard predicate fields: {', '.join(replaced)}")
     statement = {

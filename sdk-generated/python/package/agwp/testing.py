@@ -1,4 +1,4 @@
-"""Test support: :func:`claimed_job` and :func:`run_handler` need no server, and :class:`TestServer` starts a real one."""
+"""Test support: :func:`run_handler` and :class:`RecordingClient` need no server, and :class:`TestServer` starts a real one."""
 
 from __future__ import annotations
 
@@ -14,8 +14,9 @@ from typing import List, Optional, Type
 
 from agwp._client import Client
 from agwp._handler_testing import HandlerRun, claimed_job, run_async_handler, run_handler
+from agwp._recording import AsyncRecordingClient, RecordingClient
 
-__all__ = ["HandlerRun", "TestServer", "claimed_job", "run_async_handler", "run_handler"]
+__all__ = ["AsyncRecordingClient", "HandlerRun", "RecordingClient", "TestServer", "claimed_job", "run_async_handler", "run_handler"]
 
 _SERVES = re.compile(r"agwp-server .* serves (https?://\S+)")
 _START_SECONDS_MAX = 120

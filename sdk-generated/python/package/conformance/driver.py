@@ -307,7 +307,7 @@ def main() -> None:
         elif do == "serve":
             typed_jobs().serve(order, tell, "--asyncio" in sys.argv[1:])
             break
-        elif do in ("enqueue_sum", "enqueue_sample", "await_job", "sign", "verify"):
+        elif do in ("enqueue_sum", "enqueue_sample", "enqueue_named", "await_job", "await_result", "sign", "verify"):
             try:
                 tell("answer", id=order["id"], body=getattr(typed_jobs(), do)(order))
             except agwp.AgwpError as error:

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import asyncio
 import builtins
-from collections.abc import Generator
+from collections.abc import Awaitable, Generator
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta, timezone
 from decimal import Decimal
 from functools import cache
 from pathlib import Path
-from typing import Any, Callable, Optional, Union
+from typing import Any, Callable, Optional, TypeVar, Union
 
 import agwp
 from agwp.otel import async_trace_context, trace_context
@@ -19,6 +19,8 @@ from agwp.signing import InvalidSignature, SigningKey, VerificationKey
 from opentelemetry import trace
 from pydantic import BaseModel, Field
 
+P = TypeVar("P")
+R = TypeVar("R")
 Order = dict[str, Any]
 _POLL_SECONDS = 0.05
 _EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
@@ -28,6 +30,12 @@ _EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 class Sum:
     a: int
     b: int
+
+
+@dataclass
+class Quotient:
+    quotient: int
+    remainder: int
 
 
 @dataclass
@@ -110,6 +118,33 @@ def enqueue_sum(order: Order) -> dict[str, object]:
         return {"job_id": client.enqueue(job_type, payload, **overrides).job_id}
 
 
+def product_type(queue: str) -> agwp.JobTypeWithResult[Sum, int]:
+    return agwp.JobType(queue, Sum, type_name="product").with_result(int)
+
+
+def quotient_type(queue: str) -> agwp.JobTypeWithResult[Sum, Quotient]:
+    return agwp.JobType(queue, Sum, type_name="quotient").with_result(Quotient)
+
+
+def _named_type(order: Order) -> agwp.JobTypeWithResult[Sum, Any]:
+    return product_type(order["queue"]) if order["type"] == "product" else quotient_type(order["queue"])
+
+
+def enqueue_named(order: Order) -> dict[str, object]:
+    with agwp.Client(order["server"]) as client:
+        return {"job_id": client.enqueue(_named_type(order), Sum(order["a"], order["b"])).job_id}
+
+
+def await_result(order: Order) -> dict[str, object]:
+    try:
+        with agwp.Client(order["server"]) as client:
+            result = client.await_result(_named_type(order), order["job_id"], order["timeout_seconds"])
+    except agwp.ResultError as error:
+        kinds = {agwp.JobNotFinished: "timeout", agwp.JobNotPassed: "not_passed", agwp.InvalidResult: "invalid_result"}
+        return {"error": kinds[type(error)], "message": str(error)}
+    return {"result": asdict(result) if isinstance(result, Quotient) else result}
+
+
 def await_job(order: Order) -> dict[str, object]:
     with agwp.Client(order["server"]) as client:
         return {"state": client.await_job(order["job_id"], order["timeout_seconds"]).state}
@@ -131,6 +166,7 @@ def verify(order: Order) -> dict[str, object]:
 
 def serve(order: Order, emit: Callable[..., None], on_asyncio: bool) -> None:
     sums, scripts = sum_type(order["sum_queue"]), agwp.JobType(order["script_queue"], Script)
+    signed = agwp.JobType(order["script_queue"], Script, type_name="signed").with_result(Quotient)
     options = {"concurrency": 2, "lease_seconds": 3, "grace": order["grace_seconds"]}
 
     def script(payload: Script, job: agwp.ClaimedJob) -> object:
@@ -147,17 +183,14 @@ def serve(order: Order, emit: Callable[..., None], on_asyncio: bool) -> None:
                 await asyncio.sleep(_POLL_SECONDS)
         return _act(payload, job)
 
-    async def async_add(payload: Sum, job: agwp.ClaimedJob) -> int:
-        return _add(payload, job)
-
-    async def async_describe(payload: Sample, job: agwp.ClaimedJob) -> str:
-        return _describe(payload, job)
-
     async def serve_on_asyncio() -> None:
         router = agwp.AsyncRouter(middleware=[async_trace_context, _async_middleware("outer"), _async_middleware("inner")])
-        router.handler(sums)(async_add)
+        router.handler(sums)(_as_async(_add))
+        router.handler(product_type(sums.queue))(_as_async(_multiply))
+        router.handler(quotient_type(sums.queue))(_as_async(_divide))
+        router.handler(signed)(_as_async(_sign_result))
         router.handler(scripts)(async_script)
-        router.handler(sample_type(order["sample_queue"], True))(async_describe)
+        router.handler(sample_type(order["sample_queue"], True))(_as_async(_describe))
         async with agwp.AsyncClient(order["server"]) as client:
             await agwp.AsyncWorker(client, "typed", router.queues, router, **options).run_until_signal()
 
@@ -166,6 +199,9 @@ def serve(order: Order, emit: Callable[..., None], on_asyncio: bool) -> None:
         return
     router = agwp.Router(middleware=[trace_context, _middleware("outer"), _middleware("inner")])
     router.handler(sums)(_add)
+    router.handler(product_type(sums.queue))(_multiply)
+    router.handler(quotient_type(sums.queue))(_divide)
+    router.handler(signed)(_sign_result)
     router.handler(scripts)(script)
     router.handler(sample_type(order["sample_queue"], True))(_describe)
     with agwp.Client(order["server"]) as client:
@@ -175,6 +211,29 @@ def serve(order: Order, emit: Callable[..., None], on_asyncio: bool) -> None:
 def _add(payload: Sum, job: agwp.ClaimedJob) -> int:
     job.log.write("sum")
     return payload.a + payload.b
+
+
+def _multiply(payload: Sum, job: agwp.ClaimedJob) -> int:
+    return payload.a * payload.b
+
+
+def _divide(payload: Sum, job: agwp.ClaimedJob) -> Quotient:
+    if payload.b == 0:
+        raise agwp.JobFailed("division by zero")
+    return Quotient(*divmod(payload.a, payload.b))
+
+
+def _sign_result(script: Script, job: agwp.ClaimedJob) -> agwp.Outcome:
+    result = Quotient(3, 1)
+    statement = agwp.job_statement(job, passed=True, extra={"output": result})
+    return agwp.Outcome.passed(result=result, attestation=SigningKey(Path(script.key).read_bytes()).sign(statement))
+
+
+def _as_async(handler: Callable[[P, agwp.ClaimedJob], R]) -> Callable[[P, agwp.ClaimedJob], Awaitable[R]]:
+    async def run(payload: P, job: agwp.ClaimedJob) -> R:
+        return handler(payload, job)
+
+    return run
 
 
 def _act(script: Script, job: agwp.ClaimedJob) -> object:

@@ -64,7 +64,7 @@ class JobTypeTest(unittest.TestCase):
         )
 
     def test_options_cover_the_contract(self) -> None:
-        self.assertEqual(set(agwp.EnqueueJobRequest.model_fields) - {"queue", "payload"}, set(agwp.JobOptions.__annotations__))
+        self.assertEqual(set(agwp.EnqueueJobRequest.model_fields) - {"queue", "type", "payload"}, set(agwp.JobOptions.__annotations__))
 
     def test_invalid_definitions_and_payloads_are_rejected(self) -> None:
         for message, action in (
@@ -197,9 +197,13 @@ class RouterTest(unittest.TestCase):
 
     def test_the_readme_unit_test_passes(self) -> None:
         run = subprocess.run(
-            [sys.executable, "-B", "-W", "error", "-m", "unittest", "test_handler"], cwd=EXAMPLES, capture_output=True, text=True, check=False
+            [sys.executable, "-B", "-W", "error", "-m", "unittest", "test_handler", "test_producer"],
+            cwd=EXAMPLES,
+            capture_output=True,
+            text=True,
+            check=False,
         )
-        self.assertRegex(run.stderr, r"Ran 1 test in \S+\n\nOK\n$")
+        self.assertRegex(run.stderr, r"Ran 2 tests in \S+\n\nOK\n$")
 
 
 class WaitingTest(unittest.TestCase):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import List, Optional
+from typing import Callable, List, Optional
 
 import agwp
 
@@ -56,6 +56,31 @@ def typed_jobs(client: agwp.Client, router: agwp.Router) -> None:
     client.enqueue(sums, Sum(1), max_attempts=2)
     client.enqueue(sums, "one")  # type: ignore[misc]
     client.enqueue(sums, Sum(1), prioritty=2)  # type: ignore[call-arg]
+
+
+async def typed_results(client: agwp.Client, async_client: agwp.AsyncClient, router: agwp.Router, async_router: agwp.AsyncRouter) -> int:
+    def add(payload: Sum, job: agwp.ClaimedJob) -> int:
+        return payload.a
+
+    def add_or_fail(payload: Sum, job: agwp.ClaimedJob) -> int | agwp.Outcome:
+        return payload.a or agwp.Outcome.failed()
+
+    async def async_add(payload: Sum, job: agwp.ClaimedJob) -> int:
+        return payload.a
+
+    sums: agwp.JobType[Sum] = agwp.JobType("sums", Sum, type_name="sum")
+    counted, described = sums.with_result(int), sums.with_result(str)
+    optional: agwp.JobTypeWithResult[Sum, Optional[int]] = sums.with_result(Optional[int])
+    handler: Callable[[Sum, agwp.ClaimedJob], int] = router.handler(sums)(add)
+    router.handler(optional)(handler)
+    router.handler(counted)(add_or_fail)
+    router.handler(described)(add)  # type: ignore[arg-type]
+    async_router.handler(counted)(async_add)
+    async_router.handler(described)(async_add)  # type: ignore[arg-type]
+    client.enqueue(counted, Sum(1), type="other")  # type: ignore[call-arg]
+    client.await_result(sums, "j1", 1)  # type: ignore[arg-type]
+    client.await_result(counted, "j1", 1).upper()  # type: ignore[attr-defined]
+    return client.await_result(counted, "j1", 1) + await async_client.await_result(counted, "j1", 1)
 
 
 async def steps(job: agwp.ClaimedJob) -> int:
