@@ -28,14 +28,16 @@ def configure_logging(level: str | None, log_format: str | None) -> None:
 
 
 class _JsonFormatter(logging.Formatter):
+    """Uses the field names of the server's JSON log."""
+
     def format(self, record: logging.LogRecord) -> str:
         fields = {
-            "time": datetime.fromtimestamp(record.created, timezone.utc).isoformat(timespec="milliseconds").replace("+00:00", "Z"),
+            "@timestamp": datetime.fromtimestamp(record.created, timezone.utc).isoformat(timespec="milliseconds").replace("+00:00", "Z"),
             "level": record.levelname,
-            "logger": record.name,
+            "logger_name": record.name,
             "message": record.getMessage(),
             **{name: getattr(record, name, None) for name in _JOB_FIELDS},
-            "exception": self.formatException(record.exc_info) if record.exc_info else None,
+            "stack_trace": self.formatException(record.exc_info) if record.exc_info else None,
         }
         return json.dumps({name: value for name, value in fields.items() if value is not None}, default=str)
 

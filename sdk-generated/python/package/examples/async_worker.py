@@ -19,8 +19,8 @@ async def check(job: agwp.ClaimedJob) -> agwp.Outcome:
             os.killpg(process.pid, signal.SIGKILL)
         raise
     if status not in (0, 1):
-        return agwp.Outcome.retry("no_verdict", f"exit status {status}")
-    return agwp.Outcome.passed() if status == 0 else agwp.Outcome.failed("the file is empty, or there is none")
+        return agwp.Outcome.retry("unexpected_status", f"exit status {status}")
+    return agwp.Outcome.passed() if status == 0 else agwp.Outcome.failed("the file is empty or missing")
 
 
 async def main() -> None:

@@ -1,4 +1,4 @@
-"""Tells the state of a job: ``python errors.py http://127.0.0.1:8080 JOB_ID``."""
+"""Prints the state of a job: ``python errors.py http://127.0.0.1:8080 JOB_ID``."""
 
 import sys
 
@@ -9,10 +9,10 @@ with agwp.Client(server) as client:
     # tag::errors
     try:
         print(client.get_job(job_id).state)
-    except agwp.NoAnswer as unknown:
-        print("ask again later:", unknown)
-    except agwp.AgwpError as refused:
-        if refused.code != "not_found":
+    except agwp.NoAnswer as error:
+        print("retry later:", error)
+    except agwp.AgwpError as error:
+        if error.code != "not_found":
             raise
         print("no such job")
     # end::errors

@@ -1,4 +1,4 @@
-"""Enqueues a job once, however often it runs: ``python producer.py http://127.0.0.1:8080 FILE``."""
+"""Enqueues a job unless an unfinished job has the same key: ``python producer.py http://127.0.0.1:8080 FILE``."""
 
 # tag::producer
 import sys
@@ -10,8 +10,8 @@ with agwp.Client(server) as client:
     try:
         job = client.enqueue_job(queue="validate", payload={"path": path}, unique_key=f"validate:{path}")
         print(job.job_id, job.state)
-    except agwp.NoAnswer as unknown:
-        sys.exit(f"it is not known whether the job is stored, run me again: {unknown}")
-    except agwp.AgwpError as refused:
-        sys.exit(f"{refused.code}: {refused} {refused.field_errors}")
+    except agwp.NoAnswer as error:
+        sys.exit(f"the job may or may not have been stored; run this program again: {error}")
+    except agwp.AgwpError as error:
+        sys.exit(f"{error.code}: {error} {error.field_errors}")
 # end::producer

@@ -1,4 +1,4 @@
-"""A job from its producer to its end, in one program."""
+"""Enqueues a job, runs it and prints its result."""
 
 # tag::quickstart
 import os
@@ -13,19 +13,19 @@ class Greeting:
     name: str
 
 
-GREET = agwp.JobType("greetings", Greeting, strict=True, max_attempts=3)
+GREET = agwp.JobType("greetings", Greeting, type_name="greet", strict=True, max_attempts=3).with_result(str)
 router = agwp.Router()
 
 
 @router.handler(GREET)
 def greet(greeting: Greeting, job: agwp.ClaimedJob) -> agwp.Outcome:
-    return agwp.Outcome.passed(f"Hello, {greeting.name}")
+    text = f"Hello, {greeting.name}"
+    return agwp.Outcome.passed(summary=text, result=text)
 
 
 with agwp.Client(os.environ.get("AGWP_SERVER", "http://127.0.0.1:8080")) as client:
     job = client.enqueue(GREET, Greeting("Ada"))
     with agwp.Worker(client, "greeter-1", router.queues, router) as worker:
         threading.Thread(target=worker.run).start()
-        job = client.await_job(job.job_id, timeout=30)
-    print(job.state, job.summary)
+        print(client.await_result(GREET, job.job_id, timeout=30))
 # end::quickstart

@@ -1,4 +1,4 @@
-"""Enqueues a job with patience, and reads it in haste: ``python retries.py http://127.0.0.1:8080``."""
+"""Sets retries and timeouts for a client and for one call: ``python retries.py http://127.0.0.1:8080``."""
 
 import sys
 

@@ -1,4 +1,4 @@
-"""Tests the handler of worker.py on a server of its own: ``AGWP_SERVER_JAR=agwp-server.jar python -m unittest test_check``."""
+"""Tests the handler of worker.py on a temporary server: ``AGWP_SERVER_JAR=agwp-server.jar python -m unittest test_check``."""
 
 # tag::test_check
 import threading

@@ -1,7 +1,6 @@
-"""Validates files: passed when a file has lines. ``python worker.py http://127.0.0.1:8080`` works until SIGTERM or Ctrl-C."""
+"""Checks that files are not empty: ``python -m agwp worker worker:router``."""
 
 # tag::worker
-import sys
 from pathlib import Path
 
 from pydantic import BaseModel
@@ -31,7 +30,4 @@ def check(payload: Check, job: agwp.ClaimedJob) -> dict[str, int]:
     return {"lines": len(lines)}
 
 
-if __name__ == "__main__":
-    with agwp.Client(sys.argv[1]) as client:
-        agwp.Worker(client, "checker-1", router.queues, router, concurrency=2).run_until_signal()
 # end::worker

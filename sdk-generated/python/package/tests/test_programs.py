@@ -37,23 +37,24 @@ class ExamplesTest(unittest.TestCase):
         _, examples = (HERE / "README.md").read_text().split("## Quickstart")
         snippets = re.findall(r"(?:<!-- snippet: \S+/(\w+)\.py#\S+ -->\n)?```(\w*)\n.*?```", examples, re.S)
         run = ["quickstart", "worker", "steps", "async_worker", "fastapi_app", "producer", "retry_dead", "retries", "errors"]
-        self.assertEqual([*run, "test_handler", "test_check"], [file for file, _ in snippets])
+        self.assertEqual([*run, "test_handler", "test_producer", "test_check"], [file for file, _ in snippets])
 
     def test_the_quickstart_prints_what_the_readme_says(self) -> None:
-        self.assertEqual("succeeded Hello, Ada\n", self.printed("quickstart.py"))
-        self.assertIn("`succeeded Hello, Ada`", (HERE / "README.md").read_text())
+        self.assertEqual("Hello, Ada\n", self.printed("quickstart.py"))
+        self.assertIn("`Hello, Ada`", (HERE / "README.md").read_text())
 
     def test_errors_are_told_apart_and_a_call_has_tries_of_its_own(self) -> None:
         self.assertEqual("no such job\n", self.printed("errors.py", SERVER, "none"))
-        self.assertRegex(self.printed("errors.py", "http://127.0.0.1:2", "none"), "^ask again later: .*check the URL")
+        self.assertRegex(self.printed("errors.py", "http://127.0.0.1:2", "none"), "^retry later: .*check the URL")
         self.assertEqual("queued\n", self.printed("retries.py", SERVER))
 
     def test_the_examples_work_together(self) -> None:
-        for example in ("worker.py", "async_worker.py"):
+        command = ["-m", "agwp", "worker", "worker:router", "--concurrency", "2", "--log-level", "warn"]
+        for example in (command, ["async_worker.py", SERVER]):
             with self.subTest(example), tempfile.TemporaryDirectory() as folder:
                 file = Path(folder, "some.txt")
                 file.write_text("one\ntwo\n")
-                worker = subprocess.Popen([*PYTHON, str(HERE / "examples" / example), SERVER], stderr=subprocess.PIPE, text=True)
+                worker = subprocess.Popen([*PYTHON, *example], cwd=HERE / "examples", stderr=subprocess.PIPE, text=True)
                 try:
                     producer = [*PYTHON, str(HERE / "examples" / "producer.py"), SERVER, str(file)]
                     job_id = subprocess.run(producer, check=True, stdout=subprocess.PIPE, text=True).stdout.split()[0]
