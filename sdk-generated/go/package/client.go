@@ -2,6 +2,7 @@ package agwp
 
 import (
 	"fmt"
+	"net/http"
 	"net/url"
 	"time"
 )
@@ -34,6 +35,8 @@ type clientOptions struct {
 	caFile         string
 
 	idempotentEnqueue bool
+	// roundTripper replaces the network for agwptest, also in the clients that With derives.
+	roundTripper http.RoundTripper
 }
 
 // ClientOption changes how a client calls.

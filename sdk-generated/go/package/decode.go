@@ -18,11 +18,16 @@ func (o Object) Decode(into any) error {
 
 // decodeExactly is json.Unmarshal, except that a number in an interface value is a json.Number if a float64 would round it.
 func decodeExactly(object Object, into any, strict bool) error {
-	data, err := json.Marshal(object)
+	return decodeValue(map[string]any(object), into, strict)
+}
+
+// decodeValue is decodeExactly for any member of an [Object].
+func decodeValue(value, into any, strict bool) error {
+	data, err := json.Marshal(value)
 	if err != nil {
 		return err
 	}
-	if !hasInexactNumber(map[string]any(object)) {
+	if !hasInexactNumber(value) {
 		return json.Unmarshal(data, into)
 	}
 	decoder := json.NewDecoder(bytes.NewReader(data))

@@ -4,10 +4,11 @@
 // reports how it ended. Messages are plain structs made from the contract: an optional field is a pointer, and nil is not sent ([Ptr] makes
 // one). Fields that a later release adds to an answer are ignored, and words it adds to a set are kept as they are.
 //
-// A [JobType] defines a queue and a payload type for producers and workers, and a [Router] dispatches jobs to typed handlers.
+// A [JobType] defines a queue and a payload type for producers and workers, [Returning] adds a result type, and a [Router]
+// dispatches jobs to typed handlers.
 //
-// [agwp.dev/go/agwptest] tests your handlers with or without a server, [agwp.dev/go/attest] builds and signs attestations, and
-// [agwp.dev/go/fencingguard] checks fencing tokens in your own database.
+// [agwp.dev/go/agwptest] tests your handlers and producers with or without a server, [agwp.dev/go/attest] builds and signs attestations,
+// and [agwp.dev/go/fencingguard] checks fencing tokens in your own database.
 package agwp
 
 // Version is the release of this SDK.

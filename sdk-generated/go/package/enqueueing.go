@@ -81,6 +81,8 @@ func ignoredField(request EnqueueJobRequest, job Job) string {
 	case request.UniqueKey != nil:
 		// The response may be an existing job that has other fields.
 		return ""
+	case request.Type != nil && job.Type == nil:
+		return "type"
 	case request.RequestId != nil && job.RequestId == nil:
 		return "request_id"
 	case request.SequenceKey != nil && job.SequenceKey == nil:

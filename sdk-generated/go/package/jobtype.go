@@ -5,15 +5,22 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"regexp"
 )
 
+var typeNamePattern = regexp.MustCompile(`^[A-Za-z0-9._:-]{1,256}$`)
+
 // JobType defines a kind of job for both its producers and its workers. P is the payload type, which encoding/json must encode as an object.
+// [Returning] adds a result type.
 //
-//	var greeting = agwp.JobType[Greeting]{Queue: "greetings", Defaults: agwp.EnqueueJobRequest{Priority: agwp.Ptr[int32](7)}}
+//	var greeting = agwp.JobType[Greeting]{Queue: "greetings", Name: "greet", Defaults: agwp.EnqueueJobRequest{Priority: agwp.Ptr[int32](7)}}
 type JobType[P any] struct {
 	// Queue is the queue of these jobs, 1 to 128 characters of A-Z a-z 0-9 . _ : -.
 	Queue string
-	// Defaults holds the default fields of each job. Its Queue and Payload must be unset.
+	// Name becomes the Type of each job, so that several job types can share a queue. It is empty, or 1 to 256 characters of
+	// A-Z a-z 0-9 . _ : -. It is unrelated to a job's Name.
+	Name string
+	// Defaults holds the default fields of each job. Its Queue, Payload and Type must be unset.
 	Defaults EnqueueJobRequest
 	// Strict rejects a payload that a handler would not receive as it was sent, such as one with a value in an unexported field. Otherwise,
 	// the first such payload causes a warning. agwptest.Run is strict for the handler of a strict type too.
@@ -45,9 +52,12 @@ func (t JobType[P]) OutboxJSON(payload P, overrides ...EnqueueJobRequest) (strin
 
 // Request builds the request for one job, for example for a batch in [Client.EnqueueJobs]. Each non-nil field of an override replaces the
 // default. It returns an error if the payload does not encode as a JSON object, if the type is strict and the payload would not arrive as
-// sent, or if the defaults or an override set Queue or Payload.
+// sent, if the type's Name is invalid, or if the defaults or an override set Queue, Payload or Type.
 func (t JobType[P]) Request(payload P, overrides ...EnqueueJobRequest) (EnqueueJobRequest, error) {
-	request := EnqueueJobRequest{Queue: t.Queue}
+	if err := t.checkName(); err != nil {
+		return EnqueueJobRequest{}, err
+	}
+	request := EnqueueJobRequest{Queue: t.Queue, Type: orAbsent(t.Name)}
 	data, err := marshal(payload)
 	if err != nil {
 		return EnqueueJobRequest{}, fmt.Errorf("agwp: cannot encode the payload for queue %q: %w", t.Queue, err)
@@ -55,13 +65,16 @@ func (t JobType[P]) Request(payload P, overrides ...EnqueueJobRequest) (EnqueueJ
 	if request.Payload.UnmarshalJSON(data) != nil || request.Payload == nil {
 		return EnqueueJobRequest{}, fmt.Errorf("agwp: the payload for queue %q must encode as a JSON object, but this %T does not", t.Queue, payload)
 	}
-	if err := (roundTrip[P]{"payload", t.Queue}).check(payload, request.Payload, t.Strict); err != nil {
+	if err := (roundTrip[P]{"payload", t.route()}).check(payload, request.Payload, t.Strict); err != nil {
 		return EnqueueJobRequest{}, err
 	}
 	merged := reflect.ValueOf(&request).Elem()
 	for _, fields := range append([]EnqueueJobRequest{t.Defaults}, overrides...) {
 		if fields.Queue != "" || fields.Payload != nil {
 			return EnqueueJobRequest{}, errors.New("agwp: the defaults and overrides of a job type must not set Queue or Payload")
+		}
+		if fields.Type != nil {
+			return EnqueueJobRequest{}, errors.New("agwp: the defaults and overrides of a job type must not set Type; set the job type's Name")
 		}
 		source := reflect.ValueOf(fields)
 		for i := range source.NumField() {
@@ -71,4 +84,15 @@ func (t JobType[P]) Request(payload P, overrides ...EnqueueJobRequest) (EnqueueJ
 		}
 	}
 	return request, nil
+}
+
+func (t JobType[P]) checkName() error {
+	if t.Name != "" && !typeNamePattern.MatchString(t.Name) {
+		return fmt.Errorf("agwp: the name of a job type must be 1..256 characters of A-Z a-z 0-9 . _ : -, got %q", t.Name)
+	}
+	return nil
+}
+
+func (t JobType[P]) route() route {
+	return route{t.Queue, t.Name}
 }

@@ -17,7 +17,7 @@ func Test_the_snippets_of_the_readme_are_those_of_the_examples(t *testing.T) {
 	for _, example := range must(filepath.Glob("examples/*/*.go"))(t) {
 		examples += string(must(os.ReadFile(example))(t))
 	}
-	equal(t, "snippets", len(snippets(t, "go")), 10)
+	equal(t, "snippets", len(snippets(t, "go")), 11)
 	equal(t, "snippets of no language", len(snippets(t, "")), len(snippets(t, "go"))+len(snippets(t, "sh")))
 	for _, code := range snippets(t, "go") {
 		if !strings.Contains(examples, code) {
@@ -34,7 +34,7 @@ func Test_the_packed_module_installs_through_a_module_proxy(t *testing.T) {
 	script := "go get agwp.dev/go@v" + agwp.Version + "; go run .; go vet agwp.dev/go/..."
 
 	equal(t, "through a proxy", execute(t, aModule(t), []string{"GOPROXY=file://" + filepath.ToSlash(dist), "GONOSUMDB=agwp.dev",
-		"GOMODCACHE=" + t.TempDir(), "GOFLAGS=-modcacherw"}, "sh", "-ec", script), "succeeded Hello, Ada\n")
+		"GOMODCACHE=" + t.TempDir(), "GOFLAGS=-modcacherw"}, "sh", "-ec", script), "Hello, Ada\n")
 }
 
 func Test_the_other_examples_do_what_they_say(t *testing.T) {
@@ -51,7 +51,7 @@ func Test_the_other_examples_do_what_they_say(t *testing.T) {
 	equal(t, "passed", job.Outcome != nil && *job.Outcome == "passed", true)
 	equal(t, "end at a signal", errors.Join(worker.Process.Signal(os.Interrupt), worker.Wait()), nil)
 	equal(t, "states", execute(t, folder, nil, "./state", jobID, "none"), "succeeded\nno such job\n")
-	equal(t, "no server", strings.HasPrefix(execute(t, folder, []string{"AGWP_SERVER=http://127.0.0.1:2"}, "./state", jobID), "ask again later"), true)
+	equal(t, "no server", strings.HasPrefix(execute(t, folder, []string{"AGWP_SERVER=http://127.0.0.1:2"}, "./state", jobID), "retry later"), true)
 	equal(t, "retries", execute(t, folder, nil, "./retries"), "queued\n")
 }
 

@@ -8,10 +8,10 @@ import (
 	"sync"
 )
 
-// roundTrip checks the values of type T in one field of a queue's jobs, such as payload.
+// roundTrip checks the values of type T in one field of a job type's jobs, such as payload.
 type roundTrip[T any] struct {
 	field string
-	queue string
+	route route
 }
 
 // warnedRoundTrips holds each roundTrip that has logged its warning. A JobType is a value, so it cannot remember that itself.
@@ -26,7 +26,7 @@ func (r roundTrip[T]) check(sent T, encoded Object, strict bool) error {
 	if found == "" {
 		return nil
 	}
-	problem := fmt.Sprintf("agwp: the %s for queue %s would not arrive as sent: %s", r.field, r.queue, found)
+	problem := fmt.Sprintf("agwp: the %s for queue %s would not arrive as sent: %s", r.field, r.route.queue, found)
 	if strict {
 		return errors.New(problem)
 	}

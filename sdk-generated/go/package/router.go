@@ -8,24 +8,31 @@ import (
 	"reflect"
 	"runtime"
 	"slices"
+	"time"
 )
+
+const unknownTypeDelaySecondsMax = 300
 
 // Middleware wraps every handler of a [Router]. The payload is decoded inside next.
 type Middleware func(next Handler) Handler
 
-// Router dispatches each job to the handler that [Handle] registered for the job's queue. The zero value is ready to use. Configure a router
-// from one goroutine: later changes do not affect the workers and handlers that it has already created.
+// Router dispatches each job to the handler that [Handle] registered for the job's queue and type. The zero value is ready to use.
+// Configure a router from one goroutine: later changes do not affect the workers and handlers that it has already created.
 type Router struct {
-	handlers   map[string]Handler
+	handlers   map[route]Handler
 	middleware []Middleware
 }
+
+// route identifies a job type. The name is empty for jobs without a type.
+type route struct{ queue, name string }
 
 // NewRouter returns a router with the given middleware. The first middleware is the outermost.
 func NewRouter(middleware ...Middleware) *Router {
 	return &Router{middleware: slices.Clone(middleware)}
 }
 
-// Handle registers the handler of a job type. Like http.Handle, it panics if the queue already has a handler or the handler is nil.
+// Handle registers the handler of a job type. Like http.Handle, it panics if the handler is nil, the type's Name is invalid, or the
+// router already has a handler for this queue and name. For a job type with a result type, use [HandleResult] or [HandleOutcome].
 //
 // The payload is decoded by [Object.Decode], so unknown fields are ignored and missing fields are zero. If decoding
 // fails, the job becomes dead with the reason invalid_payload. Otherwise the handler's return values decide:
@@ -35,16 +42,26 @@ func NewRouter(middleware ...Middleware) *Router {
 //   - A [FailedError] completes the job with the outcome failed.
 //   - Any other error, a panic, or a value that JSON cannot represent fails the attempt with the reason handler_failed. The job is retried.
 func Handle[P, R any](router *Router, jobType JobType[P], handler func(ctx context.Context, job *ClaimedJob, payload P) (R, error)) {
+	register(router, jobType, handler, func(value R) (Outcome, error) { return outcomeOf(value) })
+}
+
+func register[P, R any](router *Router, jobType JobType[P], handler func(context.Context, *ClaimedJob, P) (R, error), end func(R) (Outcome, error)) {
 	if handler == nil {
 		panic(fmt.Sprintf("agwp: the handler for queue %q is nil", jobType.Queue))
 	}
-	if router.handlers[jobType.Queue] != nil {
+	if err := jobType.checkName(); err != nil {
+		panic(err.Error())
+	}
+	if router.handlers[jobType.route()] != nil {
+		if jobType.Name != "" {
+			panic(fmt.Sprintf("agwp: queue %q already has a handler for the type %s", jobType.Queue, jobType.Name))
+		}
 		panic(fmt.Sprintf("agwp: queue %q already has a handler", jobType.Queue))
 	}
 	if router.handlers == nil {
-		router.handlers = map[string]Handler{}
+		router.handlers = map[route]Handler{}
 	}
-	router.handlers[jobType.Queue] = func(ctx context.Context, job *ClaimedJob) (Outcome, error) {
+	router.handlers[jobType.route()] = func(ctx context.Context, job *ClaimedJob) (Outcome, error) {
 		job.claim.typeStrict.Store(jobType.Strict)
 		var payload P
 		if err := decodeExactly(job.Payload(), &payload, jobType.Strict); err != nil {
@@ -54,7 +71,11 @@ func Handle[P, R any](router *Router, jobType JobType[P], handler func(ctx conte
 		if err != nil {
 			return nil, err
 		}
-		return outcomeOf(value)
+		outcome, err := end(value)
+		if err != nil {
+			return nil, err
+		}
+		return outcome, nil
 	}
 }
 
@@ -67,18 +88,31 @@ func NoResult[P any](handler func(ctx context.Context, job *ClaimedJob, payload 
 
 // NewWorker creates a worker for all registered queues. The arguments and errors are those of [NewWorker].
 func (r *Router) NewWorker(client *Client, label string, options ...WorkerOption) (*Worker, error) {
-	return NewWorker(client, label, slices.Sorted(maps.Keys(r.handlers)), r.Handler(), options...)
+	var queues []string
+	for route := range r.handlers {
+		queues = append(queues, route.queue)
+	}
+	slices.Sort(queues)
+	return NewWorker(client, label, slices.Compact(queues), r.Handler(), options...)
 }
 
-// Handler returns the router and its middleware as an ordinary handler, which returns an error for a job of an unregistered queue.
+// Handler returns the router and its middleware as an ordinary handler. That handler postpones a job whose type is not registered, and
+// returns an error for a job without a type if the queue has no unnamed job type.
 func (r *Router) Handler() Handler {
 	handlers := maps.Clone(r.handlers)
+	var unknownType throttle
 	chain := convertFailedError(func(ctx context.Context, job *ClaimedJob) (Outcome, error) {
-		handler := handlers[job.Job().Queue]
-		if handler == nil {
-			return nil, fmt.Errorf("agwp: queue %q has no handler", job.Job().Queue)
+		key := route{job.Job().Queue, orEmpty(job.Job().Type)}
+		if handler := handlers[key]; handler != nil {
+			return handler(ctx, job)
 		}
-		return handler(ctx, job)
+		if key.name == "" {
+			return nil, fmt.Errorf("agwp: queue %q has no handler", key.queue)
+		}
+		seconds := min(job.Job().Attempts, unknownTypeDelaySecondsMax)
+		fmt.Fprintf(job.Log(), "This worker has no handler for the type %s, so it postponed the job by %d s.\n", key.name, seconds)
+		unknownType.warn("agwp: postponed a job because this worker has no handler for its type", "queue", key.queue, "type", key.name)
+		return Postpone(time.Duration(seconds) * time.Second), nil
 	})
 	for index, middleware := range slices.Backward(r.middleware) {
 		chain = convertFailedError(wrap(middleware, index+1, chain))
@@ -131,20 +165,9 @@ func outcomeOf(value any) (Outcome, error) {
 	if outcome, ok := value.(Outcome); ok {
 		return outcome, nil
 	}
-	var wrapped Object
-	data, err := marshal(Object{"value": value})
-	if err == nil {
-		err = wrapped.UnmarshalJSON(data)
-	}
+	result, err := encodeResult(value)
 	if err != nil {
-		return nil, fmt.Errorf("agwp: cannot encode the handler's result: %w", err)
+		return nil, err
 	}
-	switch result := wrapped["value"].(type) {
-	case nil:
-		return Passed(""), nil
-	case map[string]any:
-		return Passed("").WithResult(result), nil
-	default:
-		return Passed("").WithResult(wrapped), nil
-	}
+	return Passed("").WithResult(result), nil
 }

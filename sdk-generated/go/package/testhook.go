@@ -3,6 +3,7 @@ package agwp
 import (
 	"context"
 	"io"
+	"net/http"
 	"time"
 
 	"agwp.dev/go/internal/testhook"
@@ -24,4 +25,8 @@ func init() {
 		outcome = runHandler(handling, handler, job, io.Discard)
 		return outcome, job.claim.typeStrict.Load()
 	}
+	testhook.WithRoundTripper = func(roundTripper http.RoundTripper) ClientOption {
+		return func(options *clientOptions) { options.roundTripper = roundTripper }
+	}
+	testhook.Decode = decodeExactly
 }

@@ -2,6 +2,7 @@ package agwp
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/tls"
 	"encoding/json"
@@ -78,7 +79,7 @@ func newTransport(server string, options clientOptions, trust *tls.Config) *tran
 		triesMax:       options.triesMax,
 		token:          options.token,
 		http: &http.Client{
-			Transport: carrier,
+			Transport: cmp.Or[http.RoundTripper](options.roundTripper, carrier),
 			// A redirect is not of the contract, and following it could turn a POST into a GET.
 			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 		},

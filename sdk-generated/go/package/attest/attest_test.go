@@ -93,6 +93,16 @@ func TestStatementNamesTheSubjectsAndTheClaim(t *testing.T) {
 	wantError(t, errorOf(attest.Statement(claim(job), "", nil)), "passed or failed")
 }
 
+func TestStatementNamesTheJobType(t *testing.T) {
+	job, _ := agwptest.Claim(agwp.Job{Type: agwp.Ptr("mail.welcome"), SubjectDigest: agwp.Ptr("sha256:ab")})
+	untyped, _ := agwptest.Claim(agwp.Job{SubjectDigest: agwp.Ptr("sha256:ab")})
+
+	if got := string(must(attest.Statement(job, agwp.JobOutcomePassed, nil))); !strings.Contains(got, `"job_type":"mail.welcome"`) {
+		t.Errorf("got %s", got)
+	}
+	wantError(t, errorOf(attest.Statement(untyped, agwp.JobOutcomePassed, agwp.Object{"job_type": "x"})), `"job_type" is reserved`)
+}
+
 func TestVerifyAcceptsOnlyTheSignersKeyAndStatement(t *testing.T) {
 	ed := must(attest.ParseSigningKey(privatePEM(ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)))))
 	p256 := must(attest.ParseSigningKey(privatePEM(must(ecdsa.GenerateKey(elliptic.P256(), rand.Reader)))))

@@ -23,7 +23,8 @@ const (
 )
 
 // Statement returns the in-toto Statement of a claimed job, as JSON. The payload digest covers all of job.Payload(), so do not modify that map.
-// The fields of extra, which may be nil, are added to the predicate.
+// The fields of extra, which may be nil, are added to the predicate. Their values can be of any type that encoding/json encodes, such as
+// the job's typed result.
 //
 // It returns an error if the job has neither a subject nor a subject digest, or if extra contains a field that Statement sets.
 func Statement(job *agwp.ClaimedJob, outcome agwp.JobOutcome, extra agwp.Object) ([]byte, error) {
@@ -39,7 +40,7 @@ func Statement(job *agwp.ClaimedJob, outcome agwp.JobOutcome, extra agwp.Object)
 		return nil, err
 	}
 	for name := range extra {
-		if _, reserved := predicate[name]; reserved || name == "check" {
+		if _, reserved := predicate[name]; reserved || name == "check" || name == "job_type" {
 			return nil, fmt.Errorf("attest: the predicate field %q is reserved", name)
 		}
 	}
@@ -92,6 +93,9 @@ func predicateOf(claimed *agwp.ClaimedJob, outcome agwp.JobOutcome) (agwp.Object
 	}
 	if job.Name != nil {
 		predicate["check"] = *job.Name
+	}
+	if job.Type != nil {
+		predicate["job_type"] = *job.Type
 	}
 	return predicate, nil
 }

@@ -11,6 +11,12 @@ import (
 	"agwp.dev/go/attest"
 )
 
+type Approval struct {
+	Policy string `json:"policy"`
+}
+
+var approvals = agwp.Returning[Approval](agwp.JobType[struct{}]{Queue: "approvals", Name: "approve", Strict: true})
+
 func main() {
 	if len(os.Args) != 2 {
 		log.Fatal("usage: attested KEY.pem")
@@ -18,8 +24,7 @@ func main() {
 	key := must(attest.ParseSigningKey(must(os.ReadFile(os.Args[1]))))
 	client := must(agwp.NewClient(cmp.Or(os.Getenv("AGWP_SERVER"), "http://127.0.0.1:8080")))
 	router := agwp.NewRouter()
-	approvals := agwp.JobType[struct{}]{Queue: "approvals", Strict: true}
-	agwp.Handle(router, approvals, func(_ context.Context, job *agwp.ClaimedJob, _ struct{}) (agwp.Outcome, error) {
+	agwp.HandleOutcome(router, approvals, func(_ context.Context, job *agwp.ClaimedJob, _ struct{}) (agwp.Outcome, error) {
 		return approve(job, key)
 	})
 	if err := must(router.NewWorker(client, "approver-1")).RunUntilSignal(context.Background()); err != nil {
@@ -28,7 +33,12 @@ func main() {
 }
 
 func approve(job *agwp.ClaimedJob, key *attest.SigningKey) (agwp.Outcome, error) {
-	statement, err := attest.Statement(job, agwp.JobOutcomePassed, agwp.Object{"policy": "v2"})
+	result := Approval{Policy: "v2"}
+	passed, err := approvals.Passed("approved", result)
+	if err != nil {
+		return nil, err
+	}
+	statement, err := attest.Statement(job, agwp.JobOutcomePassed, agwp.Object{"output": result})
 	if err != nil {
 		return nil, err
 	}
@@ -36,7 +46,7 @@ func approve(job *agwp.ClaimedJob, key *attest.SigningKey) (agwp.Outcome, error)
 	if err != nil {
 		return nil, err
 	}
-	return agwp.Passed("approved").WithAttestation(attest.EnvelopeMediaType, envelope), nil
+	return passed.WithAttestation(attest.EnvelopeMediaType, envelope), nil
 }
 
 func must[T any](value T, err error) T {

@@ -19,7 +19,7 @@ func TestApproveSignsTheStatement(t *testing.T) {
 
 	statement, err := attest.Verify(agwp.AttestationOf(must(approve(job, key))).Body, key.Public())
 
-	if err != nil || !strings.Contains(string(statement), `"policy":"v2"`) {
+	if err != nil || !strings.Contains(string(statement), `"output":{"policy":"v2"}`) {
 		t.Fatalf("got %s, %v", statement, err)
 	}
 }

@@ -1,4 +1,4 @@
-// Command producer puts a job for each file named on the command line on the queue "validate".
+// Command producer enqueues a job for each file named on the command line, in the queue "validate".
 package main
 
 import (
@@ -32,9 +32,9 @@ func enqueue(ctx context.Context, client *agwp.Client, path string) (*agwp.Job, 
 		Payload:   agwp.Object{"path": path},
 		UniqueKey: agwp.Ptr("validate:" + path),
 	})
-	var refused *agwp.Error
-	if errors.As(err, &refused) {
-		return nil, fmt.Errorf("%s: %w %v", refused.Code, err, refused.FieldErrors)
+	var rejected *agwp.Error
+	if errors.As(err, &rejected) {
+		return nil, fmt.Errorf("%s: %w %v", rejected.Code, err, rejected.FieldErrors)
 	}
 	return job, err
 }

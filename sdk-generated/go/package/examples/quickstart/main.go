@@ -1,4 +1,4 @@
-// Command quickstart takes a job from its producer to its end, in one program.
+// Command quickstart enqueues a job, runs a worker and prints the result.
 package main
 
 import (
@@ -16,11 +16,11 @@ type Greeting struct {
 	Name string `json:"name"`
 }
 
-var greeting = agwp.JobType[Greeting]{Queue: "greetings", Strict: true}
+var greeting = agwp.Returning[string](agwp.JobType[Greeting]{Queue: "greetings", Name: "greet", Strict: true})
 
-func greet(ctx context.Context, job *agwp.ClaimedJob, payload Greeting) (agwp.Outcome, error) {
+func greet(ctx context.Context, job *agwp.ClaimedJob, payload Greeting) (string, error) {
 	fmt.Fprintln(job.Log(), "greeting", payload.Name)
-	return agwp.Passed("Hello, " + payload.Name), nil
+	return "Hello, " + payload.Name, nil
 }
 
 func main() {
@@ -29,15 +29,12 @@ func main() {
 	job := must(greeting.Enqueue(ctx, client, Greeting{Name: "Ada"}))
 
 	router := agwp.NewRouter()
-	agwp.Handle(router, greeting, greet)
+	agwp.HandleResult(router, greeting, greet)
 	worker := must(router.NewWorker(client, "greeter-1"))
 	go worker.Run(ctx)
 	defer worker.Close()
 
-	if job = must(client.AwaitJob(ctx, job.JobId, 30*time.Second)); job.Summary == nil {
-		log.Fatal("the job is ", job.State)
-	}
-	fmt.Println(job.State, *job.Summary)
+	fmt.Println(must(greeting.AwaitResult(ctx, client, job.JobId, 30*time.Second)))
 }
 
 func must[T any](value T, err error) T {

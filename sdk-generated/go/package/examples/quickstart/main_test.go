@@ -10,11 +10,21 @@ import (
 
 func TestGreet(t *testing.T) {
 	router := agwp.NewRouter()
-	agwp.Handle(router, greeting, greet)
+	agwp.HandleResult(router, greeting, greet)
 
-	attempt := agwptest.Run(context.Background(), router.Handler(), agwptest.NewJob(t, greeting, Greeting{Name: "Ada"}))
+	attempt := agwptest.Run(context.Background(), router.Handler(), agwptest.NewJob(t, greeting.JobType, Greeting{Name: "Ada"}))
 
-	if !agwp.Passed("Hello, Ada").Equal(attempt.Outcome) || attempt.Log != "greeting Ada\n" {
+	if !must(greeting.Passed("", "Hello, Ada")).Equal(attempt.Outcome) || attempt.Log != "greeting Ada\n" {
 		t.Fatalf("got %+v", attempt)
+	}
+}
+
+func TestEnqueue(t *testing.T) {
+	recorder := agwptest.NewRecorder(t)
+
+	must(greeting.Enqueue(context.Background(), recorder.Client, Greeting{Name: "Ada"}))
+
+	if got := agwptest.Payloads(t, recorder, greeting.JobType); len(got) != 1 || got[0].Name != "Ada" {
+		t.Fatalf("got %+v", got)
 	}
 }

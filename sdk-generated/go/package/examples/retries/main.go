@@ -1,4 +1,4 @@
-// Command retries enqueues a job with more patience than its client has.
+// Command retries enqueues a job with its own retry and timeout settings.
 package main
 
 import (

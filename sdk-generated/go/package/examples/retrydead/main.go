@@ -1,4 +1,4 @@
-// Command retrydead puts back the dead jobs of each queue named on the command line.
+// Command retrydead retries the dead jobs of each queue named on the command line.
 package main
 
 import (

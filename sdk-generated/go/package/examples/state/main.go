@@ -1,4 +1,4 @@
-// Command state tells the state of each job named on the command line.
+// Command state prints the state of each job named on the command line.
 package main
 
 import (
@@ -29,7 +29,7 @@ func tell(ctx context.Context, client *agwp.Client, jobID string) error {
 	var unknown *agwp.NoAnswerError
 	switch {
 	case errors.As(err, &unknown):
-		fmt.Println("ask again later:", unknown)
+		fmt.Println("retry later:", unknown)
 	case errors.Is(err, &agwp.Error{Code: agwp.CodeNotFound}):
 		fmt.Println("no such job")
 	case err != nil:

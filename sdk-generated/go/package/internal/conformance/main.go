@@ -137,7 +137,7 @@ func (d *driver) do(c command) {
 			closeAll(workers)
 			d.tell(event{"event": "closed"})
 		}()
-	case "enqueue_sum", "enqueue_sample", "await_job", "sign", "verify":
+	case "enqueue_sum", "enqueue_sample", "enqueue_named", "await_job", "await_result", "sign", "verify":
 		d.calls.Add(1)
 		go func() {
 			defer d.calls.Done()

@@ -16,6 +16,7 @@ import (
 // typedCommand holds the fields that only the commands for typed jobs use.
 type typedCommand struct {
 	Queue          string  `json:"queue"`
+	Type           string  `json:"type"`
 	SumQueue       string  `json:"sum_queue"`
 	ScriptQueue    string  `json:"script_queue"`
 	SampleQueue    string  `json:"sample_queue"`
@@ -43,6 +44,7 @@ type script struct {
 
 var typedCommands = map[string]func(command) (event, error){
 	"enqueue_sum": enqueueSum, "enqueue_sample": enqueueSample, "await_job": awaitJob, "sign": sign, "verify": verify,
+	"enqueue_named": enqueueNamed, "await_result": awaitResult,
 }
 
 func (d *driver) respond(c command) {
@@ -141,6 +143,7 @@ func (d *driver) serve(c command) error {
 	})
 	agwp.Handle(router, agwp.JobType[sample]{Queue: c.SampleQueue, Strict: true}, describeSample)
 	agwp.Handle(router, agwp.JobType[script]{Queue: c.ScriptQueue}, d.runScript)
+	handleNamed(router, c)
 	worker, err := router.NewWorker(client, "typed", append(options(c), agwp.WithConcurrency(2), agwp.WithLeaseSeconds(3))...)
 	if err != nil {
 		return err
@@ -182,7 +185,7 @@ func (d *driver) runScript(ctx context.Context, job *agwp.ClaimedJob, s script) 
 		d.tell(event{"event": "claimed", "job_id": job.ID()})
 		return nil, awaitFile(ctx, s.Until)
 	case "attest":
-		return attestJob(job, s.Key)
+		return attestJob(job, s.Key, agwp.Passed(""), nil)
 	}
 	return nil, fmt.Errorf("unknown action %q", s.Action)
 }
@@ -198,15 +201,15 @@ func awaitFile(ctx context.Context, path string) error {
 	return nil
 }
 
-func attestJob(job *agwp.ClaimedJob, keyFile string) (agwp.Outcome, error) {
+func attestJob(job *agwp.ClaimedJob, keyFile string, passed agwp.Verdict, extra agwp.Object) (agwp.Outcome, error) {
 	pem, err := os.ReadFile(keyFile)
 	if err != nil {
 		return nil, err
 	}
-	statement, err := attest.Statement(job, agwp.JobOutcomePassed, nil)
+	statement, err := attest.Statement(job, agwp.JobOutcomePassed, extra)
 	if err != nil {
 		return nil, err
 	}
 	envelope, err := signWith(pem, statement)
-	return agwp.Passed("").WithAttestation(attest.EnvelopeMediaType, envelope), err
+	return passed.WithAttestation(attest.EnvelopeMediaType, envelope), err
 }

@@ -7,4 +7,8 @@ var (
 	// Run is a func(context.Context, agwp.Handler, *agwp.ClaimedJob) (agwp.Outcome, bool) that calls a handler as a worker does. The second
 	// result is whether the handler belongs to a strict job type.
 	Run any
+	// WithRoundTripper is a func(http.RoundTripper) agwp.ClientOption that replaces a client's network.
+	WithRoundTripper any
+	// Decode is a func(agwp.Object, any, bool) error that decodes a payload as a worker does. The third argument is the job type's Strict.
+	Decode any
 )

@@ -1,0 +1,75 @@
+package agwp
+
+import (
+	"context"
+	"fmt"
+	"reflect"
+)
+
+// JobTypeWithResult is a [JobType] whose jobs pass with a result of type R. [Returning] creates one.
+type JobTypeWithResult[P, R any] struct {
+	JobType[P]
+}
+
+// Returning declares the result type of a job type. The stored result has the same form as with [Handle].
+//
+//	var greeting = agwp.Returning[string](agwp.JobType[Greeting]{Queue: "greetings", Name: "greet"})
+func Returning[R, P any](jobType JobType[P]) JobTypeWithResult[P, R] {
+	return JobTypeWithResult[P, R]{jobType}
+}
+
+// Passed returns a passed outcome with a typed result, to which a handler can add an attestation. The summary may be empty. It returns an
+// error if [JobTypeWithResult.ResultOf] would not return an equal value, for example because of a value in an unexported field.
+func (t JobTypeWithResult[P, R]) Passed(summary string, result R) (Verdict, error) {
+	encoded, err := encodeResult(result)
+	if err != nil {
+		return Verdict{}, err
+	}
+	received, err := t.receive(encoded)
+	if err != nil {
+		return Verdict{}, err
+	}
+	if !reflect.DeepEqual(result, received) {
+		if found := difference(reflect.ValueOf(&result).Elem(), reflect.ValueOf(&received).Elem(), "result", 0); found != "" {
+			return Verdict{}, t.changedResult(found)
+		}
+	}
+	return Passed(summary).WithResult(encoded), nil
+}
+
+// receive decodes a result that the worker is about to report.
+func (t JobTypeWithResult[P, R]) receive(encoded Object) (R, error) {
+	received, err := decodeResult[R](encoded)
+	if err != nil {
+		err = t.changedResult(fmt.Sprintf("it does not decode (%v)", err))
+	}
+	return received, err
+}
+
+func (t JobTypeWithResult[P, R]) changedResult(problem string) error {
+	return fmt.Errorf("agwp: the result for queue %s would not arrive as sent: %s", t.Queue, problem)
+}
+
+// HandleResult is [Handle] for a handler that returns the declared result. If the result would not arrive as sent, the attempt fails with
+// the reason handler_failed.
+func HandleResult[P, R any](router *Router, jobType JobTypeWithResult[P, R], handler func(context.Context, *ClaimedJob, P) (R, error)) {
+	register(router, jobType.JobType, handler, func(result R) (Outcome, error) { return jobType.Passed("", result) })
+}
+
+// HandleOutcome is [HandleResult] for a handler that returns an [Outcome], for example to attach an attestation or to postpone the job. Build
+// a passed outcome with [JobTypeWithResult.Passed]. If a passed outcome's result does not decode as R, the attempt fails with the reason
+// handler_failed.
+func HandleOutcome[P, R any](router *Router, jobType JobTypeWithResult[P, R], handler func(context.Context, *ClaimedJob, P) (Outcome, error)) {
+	register(router, jobType.JobType, handler, func(outcome Outcome) (Outcome, error) {
+		if outcome == nil || outcome.Word() != string(JobOutcomePassed) {
+			return outcome, nil
+		}
+		completion, _, _ := outcome.report()
+		// The handler's own map can hold any Go value.
+		encoded, err := encodeResult(completion.Result)
+		if err == nil {
+			_, err = jobType.receive(encoded)
+		}
+		return outcome, err
+	})
+}
