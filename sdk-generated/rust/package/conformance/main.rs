@@ -115,7 +115,7 @@ impl Driver {
             }
             "close" => drop(self.close()),
             "call" => drop(tokio::spawn(async move { tell(call(&order).await) })),
-            "enqueue_sum" | "enqueue_sample" | "await_job" | "sign" | "verify" => {
+            "enqueue_sum" | "enqueue_sample" | "enqueue_named" | "await_job" | "await_result" | "sign" | "verify" => {
                 drop(tokio::spawn(serde_json::from_str::<typed::Command>(line)?.answer(order.id)))
             }
             "serve" => Handle::current().block_on(serde_json::from_str::<typed::Command>(line)?.answer(order.id)),

@@ -5,7 +5,9 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use agwp::attestation::{Envelope, JobStatement, SigningKey, VerificationKey};
-use agwp::{BoxError, ClaimedJob, Client, Failed, IntoOutcome, JobType, Next, Outcome, Router, Verdict, Worker};
+use agwp::{
+    BoxError, ClaimedJob, Client, Error, Failed, IntoOutcome, JobType, JobTypeWithResult, Next, Outcome, Router, TypedOutcome, Verdict, Worker,
+};
 use opentelemetry::Context;
 use opentelemetry::trace::TraceContextExt;
 use serde::{Deserialize, Serialize};
@@ -17,11 +19,27 @@ use crate::tell;
 const SUM: JobType<Sum> = JobType::new("sum").defaults(|job| job.priority(7).max_attempts(3));
 const SCRIPT: JobType<Script> = JobType::new("script");
 const SAMPLE: JobType<Sample> = JobType::new("sample");
+const PRODUCT: JobTypeWithResult<Sum, i64> = JobType::new("sum").named("product").returns();
+const QUOTIENT: JobTypeWithResult<Sum, Division> = JobType::new("sum").named("quotient").returns();
+const SIGNED: JobTypeWithResult<Script, Division> = JobType::new("script").named("signed").returns();
 
 #[derive(Serialize, Deserialize)]
 struct Sum {
     a: i64,
     b: i64,
+}
+
+#[derive(PartialEq, Serialize, Deserialize)]
+struct Division {
+    quotient: i64,
+    remainder: i64,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Named {
+    Product,
+    Quotient,
 }
 
 #[derive(Deserialize)]
@@ -37,6 +55,8 @@ pub(crate) enum Command {
     EnqueueSum { server: String, queue: String, a: i64, b: i64, priority: Option<i32>, via: Option<String> },
     EnqueueSample { server: String, queue: String, strict: bool, field: String, value: String },
     AwaitJob { server: String, job_id: String, timeout_seconds: u64 },
+    EnqueueNamed { server: String, queue: String, r#type: Named, a: i64, b: i64 },
+    AwaitResult { server: String, queue: String, r#type: Named, job_id: String, timeout_seconds: u64 },
     Sign { statement: String, key: String },
     Verify { envelope: String, key: String },
     Serve { server: String, sum_queue: String, script_queue: String, sample_queue: String, grace_seconds: f64 },
@@ -79,6 +99,20 @@ impl Command {
             Self::AwaitJob { server, job_id, timeout_seconds } => {
                 json!({"state": Client::new(server)?.await_job(job_id, Duration::from_secs(timeout_seconds)).await?.state})
             }
+            Self::EnqueueNamed { server, queue, r#type, a, b } => {
+                let job_type: &JobType<Sum> = match r#type {
+                    Named::Product => &PRODUCT,
+                    Named::Quotient => &QUOTIENT,
+                };
+                json!({"job_id": Client::new(server)?.enqueue(&job_type.with_queue(queue), &Sum { a, b }).await?.job_id})
+            }
+            Self::AwaitResult { server, queue, r#type, job_id, timeout_seconds } => {
+                let (client, timeout) = (Client::new(server)?, Duration::from_secs(timeout_seconds));
+                match r#type {
+                    Named::Product => result_body(client.await_result(&PRODUCT.with_queue(queue), job_id, timeout).await)?,
+                    Named::Quotient => result_body(client.await_result(&QUOTIENT.with_queue(queue), job_id, timeout).await)?,
+                }
+            }
             Self::Sign { statement, key } => json!({"envelope": Envelope::sign(statement, &SigningKey::from_pem(key)?).to_json()}),
             Self::Verify { envelope, key } => json!({"signed": Envelope::from_json(envelope)?.is_signed_by(&VerificationKey::from_pem(key)?)}),
             Self::Serve { server, sum_queue, script_queue, sample_queue, grace_seconds } => {
@@ -86,6 +120,9 @@ impl Command {
                     .middleware(agwp::middleware::opentelemetry)
                     .middleware(|job, next| bracket("outer", job, next))
                     .middleware(|job, next| bracket("inner", job, next))
+                    .route_with_result(&PRODUCT.with_queue(&sum_queue), |_, Sum { a, b }| async move { Ok::<_, BoxError>(a * b) })
+                    .route_with_result(&QUOTIENT.with_queue(&sum_queue), quotient)
+                    .route_with_result(&SIGNED.with_queue(&script_queue), signed)
                     .route(&SUM.with_queue(sum_queue), sum)
                     .route(&SAMPLE.strict().with_queue(sample_queue), |_, sample: Sample| async move { sample.describe() })
                     .route(&SCRIPT.with_queue(script_queue), script);
@@ -95,6 +132,17 @@ impl Command {
             }
         })
     }
+}
+
+fn result_body(awaited: Result<impl Serialize, Error>) -> Result<Value, Error> {
+    let (kind, error) = match awaited {
+        Ok(result) => return Ok(json!({"result": result})),
+        Err(error @ Error::Unfinished(_)) => ("timeout", error),
+        Err(error @ Error::NotPassed(_)) => ("not_passed", error),
+        Err(error @ Error::InvalidResult(..)) => ("invalid_result", error),
+        Err(error) => return Err(error),
+    };
+    Ok(json!({"error": kind, "message": error.to_string()}))
 }
 
 async fn bracket(name: &str, job: ClaimedJob, next: Next) -> Result<Outcome, BoxError> {
@@ -108,6 +156,20 @@ async fn bracket(name: &str, job: ClaimedJob, next: Next) -> Result<Outcome, Box
 async fn sum(job: ClaimedJob, Sum { a, b }: Sum) -> std::io::Result<i64> {
     write!(job.log(), "sum")?;
     Ok(a + b)
+}
+
+async fn quotient(_: ClaimedJob, Sum { a, b }: Sum) -> Result<Division, Failed> {
+    if b == 0 {
+        return Err(Failed::new("division by zero"));
+    }
+    Ok(Division { quotient: a / b, remainder: a % b })
+}
+
+async fn signed(job: ClaimedJob, script: Script) -> Result<TypedOutcome<Division>, BoxError> {
+    let key = SigningKey::from_pem(tokio::fs::read(script.key.ok_or("key is required")?).await?)?;
+    let result = Division { quotient: 3, remainder: 1 };
+    let envelope = JobStatement::passed(&job)?.typed_field("output", &result)?.sign(&key);
+    Ok(Verdict::passed("").attestation(Envelope::MEDIA_TYPE, envelope.to_json()).typed_result(result))
 }
 
 async fn script(job: ClaimedJob, script: Script) -> Result<Outcome, BoxError> {

@@ -1,4 +1,4 @@
-//! Counts the lines of the file that a job of the queue `validate` names, until SIGTERM or Ctrl-C.
+//! A worker that counts the lines of the file in each job of the queue `validate`. It runs until SIGTERM or Ctrl-C.
 
 use agwp::{BoxError, ClaimedJob, Client, Failed, JobType, Next, Outcome, Router, Verdict, Worker};
 use serde::Deserialize;

@@ -2,11 +2,12 @@
 
 use std::time::Duration;
 
+use serde::de::DeserializeOwned;
 use tokio::time::{Instant, sleep};
 
-use crate::models::Job;
+use crate::models::{Job, JobOutcome};
 use crate::throttle::Throttle;
-use crate::{Client, Error, Refusal};
+use crate::{Client, Error, JobTypeWithResult, Refusal, job_result};
 
 /// Proxies commonly time out after 30 or 60 seconds.
 const LONG_POLL_MAX: Duration = Duration::from_secs(20);
@@ -44,5 +45,33 @@ impl Client {
                 sleep(remaining().min(POLL_INTERVAL)).await;
             }
         }
+    }
+
+    /// Waits like [`await_job`](Self::await_job), and returns the decoded result of the job.
+    ///
+    /// # Errors
+    ///
+    /// - [`Error::InvalidResult`] if the job has another type, whatever its state, or if its result does not decode.
+    /// - [`Error::Unfinished`] if the timeout has passed.
+    /// - [`Error::NotPassed`] if the job failed, is dead or was cancelled.
+    /// - The errors of [`await_job`](Self::await_job).
+    pub async fn await_result<P, R>(&self, job_type: &JobTypeWithResult<P, R>, job_id: impl AsRef<str>, timeout: Duration) -> Result<R, Error>
+    where
+        R: DeserializeOwned,
+    {
+        let job = Box::new(self.await_job(job_id, timeout).await?);
+        let id = &job.job_id;
+        let problem = match (job.r#type.as_deref(), job_type.name()) {
+            (Some(actual), Some(expected)) if actual != expected => format!("job {id} has the type {actual}, not {expected}"),
+            (Some(actual), None) => format!("job {id} has the type {actual}, but no type was expected"),
+            (None, Some(expected)) => format!("job {id} has no type, but {expected} was expected"),
+            _ if job.finished_at.is_none() => return Err(Error::Unfinished(job)),
+            _ if job.outcome != Some(JobOutcome::Passed) => return Err(Error::NotPassed(job)),
+            _ => match job_result::decode(job.result.as_ref()) {
+                Ok(result) => return Ok(result),
+                Err(why) => format!("the result of job {id} does not decode: {why}"),
+            },
+        };
+        Err(Error::InvalidResult(job, problem))
     }
 }

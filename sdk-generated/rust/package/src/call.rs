@@ -118,7 +118,7 @@ impl Call {
     }
 
     /// The operation and its request, if the call enqueues jobs.
-    fn enqueue(&self) -> Option<(Enqueue, &[u8])> {
+    pub(crate) fn enqueue(&self) -> Option<(Enqueue, &[u8])> {
         Some((Enqueue::at(self.path.as_deref()?)?, self.body.as_deref()?))
     }
 

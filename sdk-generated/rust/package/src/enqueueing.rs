@@ -11,7 +11,7 @@ use crate::message::request_id;
 use crate::throttle::Throttle;
 
 /// A server that supports one of these fields returns it in the job.
-const ECHOED: [&str; 4] = ["request_id", "sequence_key", "start_by", "delay_seconds"];
+const ECHOED: [&str; 5] = ["type", "request_id", "sequence_key", "start_by", "delay_seconds"];
 
 static IGNORED: Throttle = Throttle::new();
 

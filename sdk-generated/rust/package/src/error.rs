@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use crate::models::{Code, FieldError, Job, JobResult, Reason};
+use crate::models::{Code, FieldError, Job, JobResult, JobState, Reason};
 
 const RETRY_AFTER_MAX: Duration = Duration::from_secs(10);
 
@@ -37,6 +37,12 @@ pub enum Error {
     /// [`ClaimedJob::children`](crate::ClaimedJob::children) has released the claim until the children finish. This is not a failure; return it
     /// from the handler.
     WaitingForChildren,
+    /// The timeout of [`await_result`](crate::Client::await_result) passed before the job finished.
+    Unfinished(Box<Job>),
+    /// The awaited job has no result because it failed, is dead or was cancelled.
+    NotPassed(Box<Job>),
+    /// The awaited job has another type, or its result does not decode. The string is the message.
+    InvalidResult(Box<Job>, String),
 }
 
 /// What the server said when it refused a call.
@@ -175,7 +181,9 @@ impl fmt::Display for Error {
         to.write_str(match self {
             Self::Refused(refusal) | Self::AccessRefused(refusal) | Self::LostClaim(refusal) => &refusal.detail,
             Self::NoAnswer(none) => &none.detail,
-            Self::Invalid(detail) => detail,
+            Self::Invalid(detail) | Self::InvalidResult(_, detail) => detail,
+            Self::Unfinished(job) => return write!(to, "job {} has not finished", job.job_id),
+            Self::NotPassed(job) => return write_not_passed(to, job),
             Self::LostLease(why) => return write!(to, "the file lease was lost: {why}"),
             Self::WaitingForChildren => "the job waits for its children",
             Self::UnfencedServer => {
@@ -185,6 +193,17 @@ impl fmt::Display for Error {
             Self::NotDrained => "handlers or their last calls did not end within 30s after they were cancelled; their leases will run out",
         })
     }
+}
+
+fn write_not_passed(to: &mut fmt::Formatter<'_>, job: &Job) -> fmt::Result {
+    let error = job.last_error.as_ref();
+    let (what, details) = match job.state {
+        JobState::Cancelled => ("was cancelled", [None, None]),
+        JobState::Dead => ("is dead", [error.map(|error| &error.reason), error.and_then(|error| error.message.as_ref())]),
+        _ => ("failed", [job.summary.as_ref(), None]),
+    };
+    write!(to, "job {} {what}", job.job_id)?;
+    details.into_iter().flatten().filter(|detail| !detail.is_empty()).try_for_each(|detail| write!(to, ": {detail}"))
 }
 
 impl fmt::Display for NoAnswer {

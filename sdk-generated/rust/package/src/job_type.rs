@@ -11,16 +11,18 @@ use crate::models::{EnqueueJobRequest, Job};
 use crate::round_trip::{self, Comparison};
 use crate::{Client, Error, Object};
 
-/// A queue, its payload type `P` and the default fields of its jobs. Producers and workers share one definition:
+/// A queue, an optional name, the payload type `P` and the default fields of its jobs. Producers and workers share one definition:
 ///
 /// ```
 /// # use agwp::JobType;
 /// # #[derive(PartialEq, serde::Deserialize)]
 /// # struct Email {}
-/// const SEND_EMAIL: JobType<Email> = JobType::new("emails").strict().defaults(|job| job.priority(7).max_attempts(3));
+/// const SEND_EMAIL: JobType<Email> = JobType::new("emails").named("send").strict().defaults(|job| job.priority(7).max_attempts(3));
 /// ```
 pub struct JobType<P> {
     queue: Cow<'static, str>,
+    name: Option<&'static str>,
+    pub(crate) declares_result: bool,
     defaults: fn(EnqueueJobRequest) -> EnqueueJobRequest,
     pub(crate) strict: Option<Comparison<P>>,
     payload: PhantomData<fn(P) -> P>,
@@ -30,7 +32,24 @@ impl<P> JobType<P> {
     /// Defines a job type without defaults. A queue name has 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
     #[must_use]
     pub const fn new(queue: &'static str) -> Self {
-        Self { queue: Cow::Borrowed(queue), defaults: |request| request, strict: None, payload: PhantomData }
+        Self { queue: Cow::Borrowed(queue), name: None, declares_result: false, defaults: |request| request, strict: None, payload: PhantomData }
+    }
+
+    /// Sets the name, which becomes the `type` of each job, so that several job types can share a queue. Requires server 1.10.0 or later.
+    ///
+    /// # Panics
+    ///
+    /// Unless the name has 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. In a constant, that is a compile error.
+    #[must_use]
+    #[track_caller]
+    pub const fn named(mut self, name: &'static str) -> Self {
+        let mut rest = name.as_bytes();
+        while let [b'A'..=b'Z' | b'a'..=b'z' | b'0'..=b'9' | b'.' | b'_' | b':' | b'-', tail @ ..] = rest {
+            rest = tail;
+        }
+        assert!(rest.is_empty() && matches!(name.len(), 1..=256), "the name of a job type must have 1 to 256 characters of A-Z a-z 0-9 . _ : -");
+        self.name = Some(name);
+        self
     }
 
     /// Sets the function that adds the default fields to each request, replacing any earlier one.
@@ -64,6 +83,12 @@ impl<P> JobType<P> {
     pub fn queue(&self) -> &str {
         &self.queue
     }
+
+    /// The name of the job type, if it has one.
+    #[must_use]
+    pub fn name(&self) -> Option<&'static str> {
+        self.name
+    }
 }
 
 impl<P: Serialize> JobType<P> {
@@ -71,8 +96,8 @@ impl<P: Serialize> JobType<P> {
     ///
     /// # Errors
     ///
-    /// [`Error::Invalid`] if the payload does not serialize to a JSON object, or if the type is [`strict`](Self::strict) and the payload would not
-    /// arrive as sent.
+    /// [`Error::Invalid`] if the payload does not serialize to a JSON object, if the type is [`strict`](Self::strict) and the payload would not
+    /// arrive as sent, or if the defaults set `type`.
     pub fn request(&self, payload: &P) -> Result<EnqueueJobRequest, Error> {
         let invalid = |why: &dyn fmt::Display| Error::Invalid(format!("the payload for {} must serialize to a JSON object: {why}", self.queue));
         let json = Object::new(payload).map_err(|why| invalid(&why))?;
@@ -80,7 +105,8 @@ impl<P: Serialize> JobType<P> {
             return Err(invalid(&"use a map or a struct with named fields"));
         }
         round_trip::check("payload", self.queue(), payload, &json, self.strict)?;
-        Ok((self.defaults)(EnqueueJobRequest::new(self.queue())).payload(json))
+        let request = customize(EnqueueJobRequest::new(self.queue()), self.defaults)?;
+        Ok(EnqueueJobRequest { r#type: self.name.map(String::from), ..request.payload(json) })
     }
 
     /// Returns the JSON for the `request` column of an outbox row, which `agwp-server relay` enqueues after your transaction commits. `overrides`
@@ -88,10 +114,21 @@ impl<P: Serialize> JobType<P> {
     ///
     /// # Errors
     ///
-    /// Those of [`request`](Self::request).
+    /// Those of [`request`](Self::request), and [`Error::Invalid`] if `overrides` changes `type`.
     pub fn outbox_json(&self, payload: &P, overrides: impl FnOnce(EnqueueJobRequest) -> EnqueueJobRequest) -> Result<String, Error> {
-        serde_json::to_string(&overrides(self.request(payload)?)).map_err(|why| Error::Invalid(format!("the request is not JSON: {why}")))
+        let request = customize(self.request(payload)?, overrides)?;
+        serde_json::to_string(&request).map_err(|why| Error::Invalid(format!("the request is not JSON: {why}")))
     }
+}
+
+/// Applies defaults or overrides, which must not change the type.
+fn customize(request: EnqueueJobRequest, change: impl FnOnce(EnqueueJobRequest) -> EnqueueJobRequest) -> Result<EnqueueJobRequest, Error> {
+    let name = request.r#type.clone();
+    let request = change(request);
+    if request.r#type != name {
+        return Err(Error::Invalid("the type of a job cannot be a default or an override; set it with JobType::named".into()));
+    }
+    Ok(request)
 }
 
 impl Client {
@@ -114,6 +151,6 @@ impl<P> Clone for JobType<P> {
 
 impl<P> fmt::Debug for JobType<P> {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        to.debug_struct("JobType").field("queue", &self.queue).finish_non_exhaustive()
+        to.debug_struct("JobType").field("queue", &self.queue).field("name", &self.name).finish_non_exhaustive()
     }
 }

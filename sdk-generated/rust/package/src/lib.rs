@@ -11,6 +11,7 @@ mod enqueueing;
 mod error;
 mod fencing_guard;
 mod file_lease;
+mod job_result;
 mod job_type;
 mod message;
 #[cfg(feature = "opentelemetry")]
@@ -33,11 +34,14 @@ pub use error::{BoxError, Error, NoAnswer, Refusal};
 pub use fencing_guard::FencingGuard;
 pub use file_lease::{FileLease, FileLeaseBuilder};
 pub use jiff::Timestamp;
+pub use job_result::JobTypeWithResult;
 pub use job_type::JobType;
 pub use models::{Code, Reason};
 pub use object::Object;
 pub use paged::Paged;
-pub use worker::{Cancellation, ClaimedJob, Event, Failed, IntoOutcome, LogWriter, Next, Outcome, Router, Verdict, Worker, WorkerBuilder};
+pub use worker::{
+    Cancellation, ClaimedJob, Event, Failed, IntoOutcome, LogWriter, Next, Outcome, Router, TypedOutcome, Verdict, Worker, WorkerBuilder,
+};
 
 /// The release of this crate, which is that of the contract it was made of.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");

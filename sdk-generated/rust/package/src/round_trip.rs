@@ -38,9 +38,14 @@ pub(crate) fn check<T: Serialize>(field: &'static str, queue: &str, sent: &T, js
 
 /// Describes how the value would change on its way, if it would.
 pub(crate) fn difference<T: Serialize>(field: &str, sent: &T, json: &Object, strict: Option<Comparison<T>>) -> Option<String> {
+    describe(field, sent, strict.map(|decodes_to| decodes_to(sent, json)))
+}
+
+/// Like [`difference`], for a caller that has already decoded the value and compared it.
+pub(crate) fn describe(field: &str, sent: &impl Serialize, is_equal: Option<serde_json::Result<bool>>) -> Option<String> {
     let lost = || nulls::find(sent).map(|lost| format!("{field}{lost}"));
     // A type's own Deserialize may restore what looks lost, so the comparison decides if there is one.
-    match strict.map(|decodes_to| decodes_to(sent, json)) {
+    match is_equal {
         None => lost(),
         Some(Ok(true)) => None,
         Some(Ok(false)) => lost().or_else(|| Some("it decodes to a value that is not equal; check for skipped fields and untagged enums".to_owned())),

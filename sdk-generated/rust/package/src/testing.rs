@@ -1,4 +1,6 @@
-//! Tests of your handlers: [`TestJob`] needs no server, and [`TestServer`] starts a real one.
+//! Tests of your handlers and producers: [`TestJob`] and [`RecordingClient`] need no server, and [`TestServer`] starts a real one.
+
+mod recording;
 
 use std::fs::{self, File};
 use std::io::{self, BufRead, BufReader, ErrorKind};
@@ -9,6 +11,7 @@ use std::{env, thread};
 
 use tokio::sync::oneshot;
 
+pub use self::recording::RecordingClient;
 use crate::message::request_id;
 use crate::models::{EnqueueJobRequest, Job};
 pub use crate::worker::test_job::{TestJob, TestRun};

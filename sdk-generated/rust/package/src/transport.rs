@@ -1,5 +1,6 @@
 //! Carries calls: typed errors, and repeats where they are safe.
 
+use std::sync::Arc;
 use std::time::Duration;
 use std::{fmt, io};
 
@@ -29,11 +30,15 @@ const NOT_TRUSTED: &str = "its certificate is not trusted, or is for another hos
 const BROKE: &str = "the connection failed; if this persists, check whether the URL needs http or https, and check any proxy in front of the server";
 const CHECK_THE_URL: &str = "; check that the URL points to an AGWP server, and check any proxy in front of it";
 
+/// Returns the response to a call in place of a server.
+type Responder = Arc<dyn Fn(&Call) -> Result<Bytes, Error> + Send + Sync>;
+
 pub(crate) struct Transport {
     server: String,
     token: Option<Token>,
     connector: HttpsConnector<HttpConnector>,
     pool: Pool<HttpsConnector<HttpConnector>, Full<Bytes>>,
+    responder: Option<Responder>,
 }
 
 /// A try that did not succeed.
@@ -64,12 +69,17 @@ impl Transport {
     }
 
     pub(crate) fn with_own_connections(&self) -> Self {
-        Self::on(self.server.clone(), self.token.clone(), self.connector.clone())
+        Self { responder: self.responder.clone(), ..Self::on(self.server.clone(), self.token.clone(), self.connector.clone()) }
+    }
+
+    /// Returns a transport that passes each valid call to the responder, and never connects.
+    pub(crate) fn in_memory(&self, responder: Responder) -> Self {
+        Self { responder: Some(responder), ..self.with_own_connections() }
     }
 
     fn on(server: String, token: Option<Token>, connector: HttpsConnector<HttpConnector>) -> Self {
         let pool = Pool::builder(TokioExecutor::new()).pool_timer(TokioTimer::new()).build(connector.clone());
-        Self { server, token, connector, pool }
+        Self { server, token, connector, pool, responder: None }
     }
 
     /// Answers the body of a success.
@@ -78,6 +88,9 @@ impl Transport {
         patience.check()?;
         let address = Uri::try_from(self.server.clone() + &call.target()?);
         let address = address.map_err(|why| Error::Invalid(format!("the arguments of the call make no URL: {why}")))?;
+        if let Some(respond) = &self.responder {
+            return respond(call);
+        }
         let allowed = patience.timeout.saturating_add(call.wait());
         let mut tries = 1;
         loop {

@@ -16,6 +16,7 @@ mod steps;
 pub(crate) mod test_job;
 mod test_steps;
 mod typed;
+mod typed_outcome;
 mod watchdog;
 
 use std::fmt;
@@ -34,6 +35,7 @@ pub use self::outcome::{Outcome, Verdict};
 pub use self::router::{Next, Router};
 use self::session::{Handler, Phase, Session};
 pub use self::typed::{Failed, IntoOutcome};
+pub use self::typed_outcome::TypedOutcome;
 use crate::error::{causes, in_range};
 use crate::models::Job;
 use crate::{BoxError, Client, Error};
@@ -333,7 +335,7 @@ fn check_name(what: &str, name: &str, signs: &str) -> Result<(), Error> {
 }
 
 /// No lock of the worker is held while code of its user runs, so none is poisoned in the middle of a change.
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 

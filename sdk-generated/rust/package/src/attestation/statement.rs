@@ -1,14 +1,27 @@
 //! The in-toto Statement of a claimed job.
 
+use std::collections::BTreeMap;
+
+use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::{Envelope, SigningKey, canonical_json, sha256_hex};
-use crate::{ClaimedJob, Error};
+use crate::{ClaimedJob, Error, Object};
 
-/// An in-toto Statement with the predicate `https://agwp.dev/attestation/job/v1`. It names the job's subjects, the claim, the check, the digest
-/// of the whole payload and the result.
+/// An in-toto Statement with the predicate `https://agwp.dev/attestation/job/v1`. It names the job's subjects, the claim, the check, the job
+/// type, the digest of the whole payload and the result.
 #[derive(Clone, Debug, PartialEq)]
-pub struct JobStatement(Value);
+pub struct JobStatement(Statement);
+
+#[derive(Clone, Debug, PartialEq, Serialize)]
+struct Statement {
+    _type: &'static str,
+    /// The values are JSON text, so that a signed number has the same digits as in the job's result.
+    predicate: BTreeMap<String, Object>,
+    #[serde(rename = "predicateType")]
+    predicate_type: &'static str,
+    subject: Vec<Value>,
+}
 
 impl JobStatement {
     /// The media type of an unsigned statement, for [`Verdict::attestation`](crate::Verdict::attestation).
@@ -55,12 +68,15 @@ impl JobStatement {
         if let Some(name) = &job.name {
             predicate["check"] = json!(name);
         }
-        Ok(Self(json!({
-            "_type": "https://in-toto.io/Statement/v1",
-            "subject": subjects,
-            "predicateType": "https://agwp.dev/attestation/job/v1",
-            "predicate": predicate,
-        })))
+        if let Some(job_type) = &job.r#type {
+            predicate["job_type"] = json!(job_type);
+        }
+        Ok(Self(Statement {
+            _type: "https://in-toto.io/Statement/v1",
+            predicate: serde_json::from_value(predicate).expect("the predicate is an object"),
+            predicate_type: "https://agwp.dev/attestation/job/v1",
+            subject: subjects,
+        }))
     }
 
     /// Adds a field to the predicate.
@@ -68,18 +84,28 @@ impl JobStatement {
     /// # Errors
     ///
     /// [`Error::Invalid`] if the predicate already has the field, or the name is `check`, which only the job's `name` sets.
-    pub fn field(mut self, name: &str, value: impl Into<Value>) -> Result<Self, Error> {
-        if name == "check" || self.0["predicate"].get(name).is_some() {
+    pub fn field(self, name: &str, value: impl Into<Value>) -> Result<Self, Error> {
+        self.typed_field(name, &value.into())
+    }
+
+    /// Adds a field with any serializable value to the predicate, such as the job's typed result.
+    ///
+    /// # Errors
+    ///
+    /// Those of [`field`](Self::field), and [`Error::Invalid`] if the value cannot be serialized as JSON.
+    pub fn typed_field(mut self, name: &str, value: &impl Serialize) -> Result<Self, Error> {
+        if name == "check" || self.0.predicate.contains_key(name) {
             return Err(Error::Invalid(format!("the predicate field {name} is reserved or already set")));
         }
-        self.0["predicate"][name] = value.into();
+        let json = Object::new(value).map_err(|why| Error::Invalid(format!("the predicate field {name} cannot be serialized as JSON: {why}")))?;
+        self.0.predicate.insert(name.to_owned(), json);
         Ok(self)
     }
 
     /// Returns the statement as JSON.
     #[must_use]
     pub fn to_json(&self) -> String {
-        self.0.to_string()
+        serde_json::to_string(&self.0).expect("a statement is JSON")
     }
 
     /// Signs the statement.

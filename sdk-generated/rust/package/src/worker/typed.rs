@@ -6,8 +6,8 @@ use serde::Serialize;
 
 use super::outcome::cut;
 use super::{Outcome, Verdict};
+use crate::BoxError;
 use crate::error::causes;
-use crate::{BoxError, Object};
 
 /// A value that a typed handler can return.
 ///
@@ -36,17 +36,7 @@ impl IntoOutcome for Verdict {
 
 impl<T: Serialize> IntoOutcome for T {
     fn into_outcome(self) -> Result<Outcome, BoxError> {
-        #[derive(Serialize)]
-        struct Wrapped {
-            value: Object,
-        }
-
-        let value = Object::new(&self).map_err(|why| format!("the handler's result cannot be serialized as JSON: {why}"))?;
-        if value.as_str() == "null" {
-            return Ok(Outcome::passed(""));
-        }
-        let result = if value.as_str().starts_with('{') { value } else { Object::new(&Wrapped { value })? };
-        Ok(Verdict::passed("").result(result).into())
+        Verdict::passed("").typed_result(self).into_outcome()
     }
 }
 

@@ -65,6 +65,22 @@ fn a_statement_names_the_subjects_claim_check_and_result() {
 }
 
 #[test]
+fn a_statement_has_the_job_type_and_exact_typed_fields() {
+    #[derive(serde::Serialize)]
+    struct Output {
+        count: u128,
+        ratio: f32,
+    }
+    let statement = JobStatement::passed(&claimed(EnqueueJobRequest::new("q").subject("sha256:ab").r#type("lint"))).unwrap();
+
+    let statement = statement.typed_field("output", &Output { count: u128::MAX, ratio: 0.1 }).unwrap();
+
+    assert_eq!(parsed(&statement)["predicate"]["job_type"], "lint");
+    assert!(statement.to_json().contains(&format!(r#""output":{{"count":{},"ratio":0.1}}"#, u128::MAX)));
+    assert_eq!(statement.field("job_type", "other").unwrap_err().to_string(), "the predicate field job_type is reserved or already set");
+}
+
+#[test]
 fn a_statement_needs_a_subject_and_lists_equal_subjects_once() {
     let request = EnqueueJobRequest::new("q");
 
