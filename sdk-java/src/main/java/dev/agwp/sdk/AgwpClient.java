@@ -44,8 +44,8 @@ import javax.net.ssl.SSLContext;
  * a new call. An id or name that cannot stand in a path is an {@link IllegalArgumentException}.
  */
 @NullMarked
-public final class AgwpClient extends Operations implements AutoCloseable {
-  private AgwpClient(Transport transport) {
+public class AgwpClient extends Operations implements AutoCloseable {
+  AgwpClient(Transport transport) {
     super(transport);
   }
 
@@ -190,6 +190,21 @@ public final class AgwpClient extends Operations implements AutoCloseable {
    */
   public <P> Job enqueue(JobType<P> type, P payload) {
     return enqueueJob(type.request(payload));
+  }
+
+  /** Like {@link #enqueue(JobType, Object)}. */
+  public <P> Job enqueue(JobTypeWithResult<P, ?> type, P payload) {
+    return enqueue(type.jobType(), payload);
+  }
+
+  /**
+   * Waits as {@link #awaitJob} does, and returns the job's result as the declared type. Returns null if the job has passed without a result.
+   *
+   * @throws JobResultException if the timeout has passed, the job has not passed, or the job has another type or a result that does not decode
+   * @throws AgwpException as {@link #awaitJob} does
+   */
+  public <R extends @Nullable Object> R awaitResult(JobTypeWithResult<?, R> type, String jobId, Duration timeout) {
+    return type.resultOf(awaitJob(jobId, timeout));
   }
 
   /**

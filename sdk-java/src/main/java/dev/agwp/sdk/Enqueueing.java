@@ -16,7 +16,7 @@ import java.util.stream.StreamSupport;
 final class Enqueueing {
   private static final String REQUEST_ID = "request_id";
   /** A server that supports one of these fields returns it in the job. */
-  private static final List<String> ECHOED = List.of(REQUEST_ID, "sequence_key", "start_by", "delay_seconds");
+  private static final List<String> ECHOED = List.of("type", REQUEST_ID, "sequence_key", "start_by", "delay_seconds");
   private static final TypeReference<Map<String, @Nullable Object>> OBJECT = new TypeReference<>() {};
 
   private final boolean generatesIds;

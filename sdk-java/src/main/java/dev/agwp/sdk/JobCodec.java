@@ -45,7 +45,7 @@ final class JobCodec {
       // The worker's type is at fault, so the job must survive until the worker is fixed.
       throw new IllegalArgumentException(undecodableType.getMessage(), undecodableType);
     } catch (IOException | IllegalArgumentException failed) {
-      throw new InvalidPayloadException(describe(failed), failed);
+      throw new InvalidPayloadException(describe("payload", failed), failed);
     }
   }
 
@@ -55,6 +55,21 @@ final class JobCodec {
     try (JsonParser parser = new ExactParser(object)) {
       parser.setCodec(mapper);
       return mapper.readerFor(map).withoutRootName().readValue(parser);
+    }
+  }
+
+  /**
+   * Decodes a stored result, or only its member {@code value}.
+   *
+   * @throws IllegalArgumentException if that JSON is not of this type
+   */
+  @Nullable
+  Object decodeResult(Map<String, @Nullable Object> stored, boolean wrapped, Type type) {
+    try (JsonParser parser = new ExactParser(stored)) {
+      parser.setCodec(mapper);
+      return wrapped ? decodeValues(stored, type).get("value") : mapper.readerFor(mapper.constructType(type)).withoutRootName().readValue(parser);
+    } catch (IOException failed) {
+      throw new IllegalArgumentException(describe("result", failed), failed);
     }
   }
 
@@ -100,11 +115,11 @@ final class JobCodec {
   }
 
   /** Returns the path of the invalid field and the decoder's message, without Jackson's source location. */
-  private static String describe(Exception failed) {
+  private static String describe(String root, Exception failed) {
     if (failed instanceof JsonMappingException mismatch) {
       return mismatch.getPath().stream().map(step -> step.getFieldName() == null ? "[" + step.getIndex() + "]" : "." + step.getFieldName())
-          .collect(Collectors.joining("", "payload", ": ")) + mismatch.getOriginalMessage();
+          .collect(Collectors.joining("", root, ": ")) + mismatch.getOriginalMessage();
     }
-    return "payload: " + (failed instanceof JsonProcessingException other ? other.getOriginalMessage() : failed.getMessage());
+    return root + ": " + (failed instanceof JsonProcessingException other ? other.getOriginalMessage() : failed.getMessage());
   }
 }

@@ -1,24 +1,33 @@
 package dev.agwp.sdk;
 
+import dev.agwp.sdk.model.JobOutcome;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A handler that passes each job through middleware to the handler of the job's queue. Register the handlers, then build the worker:
+ * A handler that passes each job through middleware to the handler of the job's queue and type. Register the handlers, then build the worker:
  * {@code Worker.builder(client, label, router.queues()).handler(router)}. Thread-safe.
+ *
+ * <p>A job without a type goes to the handler of its queue's unnamed job type. A job whose type has no handler is postponed without using an attempt.
  */
 @NullMarked
 public final class JobRouter implements JobHandler {
-  private final Map<String, JobHandler> handlers = new ConcurrentSkipListMap<>();
+  private static final long POSTPONEMENT_SECONDS_MAX = 300;
+
+  private final Map<Route, JobHandler> handlers = new ConcurrentHashMap<>();
+  private final ThrottledWarning unknownType = new ThrottledWarning("queue {} has no handler for the type {}, so this worker postpones such jobs");
   private final List<JobMiddleware> middleware = new CopyOnWriteArrayList<>();
+
+  private record Route(String queue, @Nullable String type) {}
 
   /** Creates a router without handlers or middleware. */
   public JobRouter() {}
@@ -45,24 +54,57 @@ public final class JobRouter implements JobHandler {
     void run(P payload, ClaimedJob job) throws Exception;
   }
 
-  /**
-   * Registers the handler of a job type. A job whose payload does not decode becomes dead, with the reason {@code invalid_payload}.
-   *
-   * @throws IllegalArgumentException if the queue already has a handler
-   */
-  public <P> JobRouter handle(JobType<P> type, Handler<? super P> handler) {
-    Objects.requireNonNull(handler, "handler");
-    return handle(type.queue(), job -> runTyped(type, handler, job));
+  /** A {@link Handler} whose return type the compiler checks. */
+  @FunctionalInterface
+  public interface ResultHandler<P, R extends @Nullable Object> {
+    /** Throws as {@link Handler#run} does. */
+    R run(P payload, ClaimedJob job) throws Exception;
   }
 
   /**
-   * Registers an untyped handler.
+   * Registers the handler of a job type. A job whose payload does not decode becomes dead, with the reason {@code invalid_payload}.
+   *
+   * @throws IllegalArgumentException if the queue already has a handler for the type
+   */
+  public <P> JobRouter handle(JobType<P> type, Handler<? super P> handler) {
+    Objects.requireNonNull(handler, "handler");
+    return add(new Route(type.queue(), type.name()), job -> runTyped(type, handler, job));
+  }
+
+  /** Like {@link #handle(JobType, Handler)}, for a declared result. If the result would not arrive as sent, the attempt fails. */
+  public <P, R extends @Nullable Object> JobRouter handle(JobTypeWithResult<P, R> type, ResultHandler<? super P, ? extends R> handler) {
+    Objects.requireNonNull(handler, "handler");
+    return handle(type.jobType(), (payload, job) -> type.passed(handler.run(payload, job)));
+  }
+
+  /**
+   * Like {@link #handle(JobTypeWithResult, ResultHandler)}, for a handler that signs its result or postpones its job. It passes the job by returning
+   * {@link JobTypeWithResult#passed}. If the result of a passed outcome is not of the declared type, the attempt fails.
+   */
+  public <P> JobRouter handleOutcome(JobTypeWithResult<P, ?> type, ResultHandler<? super P, Outcome> handler) {
+    Objects.requireNonNull(handler, "handler");
+    return handle(type.jobType(), (payload, job) -> {
+      Outcome outcome = Objects.requireNonNull(handler.run(payload, job), "the handler returned no outcome");
+      if (outcome.verdictWord().equals(JobOutcome.PASSED.getValue())) {
+        type.decode(outcome.snapshot().result());
+      }
+      return outcome;
+    });
+  }
+
+  /**
+   * Registers an untyped handler for the queue's jobs that have no type.
    *
    * @throws IllegalArgumentException if the queue already has a handler
    */
   public JobRouter handle(String queue, JobHandler handler) {
-    if (handlers.putIfAbsent(queue, handler) != null) {
-      throw new IllegalArgumentException("queue " + queue + " already has a handler");
+    return add(new Route(Objects.requireNonNull(queue, "queue"), null), handler);
+  }
+
+  private JobRouter add(Route route, JobHandler handler) {
+    if (handlers.putIfAbsent(route, handler) != null) {
+      String forType = route.type() == null ? "" : " for the type " + route.type();
+      throw new IllegalArgumentException("queue " + route.queue() + " already has a handler" + forType);
     }
     return this;
   }
@@ -84,13 +126,13 @@ public final class JobRouter implements JobHandler {
 
   /** The queues that have a handler, sorted by name. */
   public List<String> queues() {
-    return List.copyOf(handlers.keySet());
+    return handlers.keySet().stream().map(Route::queue).distinct().sorted().toList();
   }
 
   /**
-   * Runs the middleware and the handler of the job's queue.
+   * Runs the middleware and the handler of the job's queue and type.
    *
-   * @throws IllegalStateException if that queue has no handler
+   * @throws IllegalStateException if the job has no type, and its queue has no handler for such jobs
    */
   @Override
   public Outcome run(ClaimedJob job) throws Exception {
@@ -102,14 +144,26 @@ public final class JobRouter implements JobHandler {
       if (index < middleware.size()) {
         return runMiddleware(index, job);
       }
-      JobHandler handler = handlers.get(job.job().getQueue());
+      String type = job.job().getType();
+      JobHandler handler = handlers.get(new Route(job.job().getQueue(), type));
+      if (handler == null && type != null) {
+        return postpone(job, type);
+      }
       if (handler == null) {
-        throw new IllegalStateException("queue " + job.job().getQueue() + " has no handler; the router has " + queues());
+        String which = queues().contains(job.job().getQueue()) ? " for jobs without a type" : "";
+        throw new IllegalStateException("queue " + job.job().getQueue() + " has no handler" + which + "; the router has " + queues());
       }
       return handler.run(job);
     } catch (JobFailedException failed) {
       return Outcome.failed(failed.getMessage() == null ? null : Outcome.cut(failed.getMessage()));
     }
+  }
+
+  private Outcome postpone(ClaimedJob job, String type) {
+    long seconds = Math.min(job.attempts(), POSTPONEMENT_SECONDS_MAX);
+    job.log().print("This worker has no handler for the type " + type + ", so it postponed the job by " + seconds + " s.\n");
+    unknownType.log(job.job().getQueue(), type);
+    return Outcome.postpone(Duration.ofSeconds(seconds));
   }
 
   private Outcome runMiddleware(int index, ClaimedJob job) throws Exception {

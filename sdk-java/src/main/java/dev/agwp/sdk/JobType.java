@@ -1,5 +1,6 @@
 package dev.agwp.sdk;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.sdk.internal.RoundTrip;
 import dev.agwp.sdk.model.EnqueueJobRequest;
@@ -8,10 +9,11 @@ import dev.agwp.sdk.nullness.Nullable;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
- * A queue, the type of its payloads and the default fields of its jobs. Producers pass it to {@link AgwpClient#enqueue}, and workers to
- * {@link JobRouter#handle}. Immutable.
+ * A queue, an optional name, the type of its payloads and the default fields of its jobs. Producers pass it to {@link AgwpClient#enqueue}, and
+ * workers to {@link JobRouter#handle}. Immutable.
  *
  * <p>Jackson converts the payloads. Unknown fields are ignored. A missing field is null, or makes the payload invalid if its type is primitive. An
  * exception from the payload's constructor also makes the payload invalid.
@@ -20,14 +22,19 @@ import java.util.function.Consumer;
  */
 @NullMarked
 public final class JobType<P> {
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._:-]{1,256}");
+
   private final String queue;
+  private final @Nullable String name;
   private final Class<P> payloadType;
   private final Consumer<EnqueueJobRequest> defaults;
   private final JobCodec codec;
   private final RoundTrip roundTrip;
 
-  private JobType(String queue, Class<P> payloadType, Consumer<EnqueueJobRequest> defaults, JobCodec codec, RoundTrip roundTrip) {
+  private JobType(String queue, @Nullable String name, Class<P> payloadType, Consumer<EnqueueJobRequest> defaults, JobCodec codec,
+      RoundTrip roundTrip) {
     this.queue = Objects.requireNonNull(queue, "queue");
+    this.name = name;
     this.payloadType = Objects.requireNonNull(payloadType, "payloadType");
     this.defaults = defaults;
     this.codec = codec;
@@ -36,17 +43,40 @@ public final class JobType<P> {
 
   /** Returns a job type without defaults. */
   public static <P> JobType<P> of(String queue, Class<P> payloadType) {
-    return new JobType<>(queue, payloadType, request -> {}, JobCodec.DEFAULT, new RoundTrip("payload", queue, false));
+    return new JobType<>(queue, null, payloadType, request -> {}, JobCodec.DEFAULT, new RoundTrip("payload", queue, false));
+  }
+
+  /**
+   * Returns a copy whose jobs have this {@code type}, so that it can share its queue with other job types. Requires server 1.10.0 or later.
+   *
+   * @param name 1 to 256 characters of {@code A-Z a-z 0-9 . _ : -}
+   * @throws IllegalArgumentException if the name is malformed
+   */
+  public JobType<P> named(String name) {
+    if (!NAME.matcher(name).matches()) {
+      throw new IllegalArgumentException("the name of a job type must be 1 to 256 characters of A-Z a-z 0-9 . _ : -, got \"" + name + "\"");
+    }
+    return new JobType<>(queue, name, payloadType, defaults, codec, roundTrip);
+  }
+
+  /** Returns this job type with a declared result. Call this method last, after the other options. */
+  public <R extends @Nullable Object> JobTypeWithResult<P, R> returning(Class<R> resultType) {
+    return new JobTypeWithResult<>(this, Objects.requireNonNull(resultType, "resultType"));
+  }
+
+  /** Like {@link #returning(Class)}, for a generic type such as {@code new TypeReference<List<String>>() {}}. */
+  public <R extends @Nullable Object> JobTypeWithResult<P, R> returning(TypeReference<R> resultType) {
+    return new JobTypeWithResult<>(this, resultType.getType());
   }
 
   /** Returns a copy that also applies these defaults to each new request, as in {@code withDefaults(job -> job.maxAttempts(3L))}. */
   public JobType<P> withDefaults(Consumer<EnqueueJobRequest> moreDefaults) {
-    return new JobType<>(queue, payloadType, defaults.andThen(moreDefaults), codec, roundTrip);
+    return new JobType<>(queue, name, payloadType, defaults.andThen(moreDefaults), codec, roundTrip);
   }
 
   /** Returns a copy that converts payloads, results and step values with this mapper. Its settings replace the rules of the class comment. */
   public JobType<P> withMapper(ObjectMapper mapper) {
-    return new JobType<>(queue, payloadType, defaults, new JobCodec(mapper), roundTrip);
+    return new JobType<>(queue, name, payloadType, defaults, new JobCodec(mapper), roundTrip);
   }
 
   /**
@@ -55,7 +85,7 @@ public final class JobType<P> {
    * handler is {@link TestJob#strict} too.
    */
   public JobType<P> strict() {
-    return new JobType<>(queue, payloadType, defaults, codec, new RoundTrip("payload", queue, true));
+    return new JobType<>(queue, name, payloadType, defaults, codec, new RoundTrip("payload", queue, true));
   }
 
   /** The queue of this type's jobs. */
@@ -63,19 +93,22 @@ public final class JobType<P> {
     return queue;
   }
 
+  /** The {@code type} of this type's jobs, or null if it has no name. */
+  public @Nullable String name() {
+    return name;
+  }
+
   /**
-   * Returns a new request with the queue, the defaults and the payload. Override fields with its setters, and pass it to {@code enqueueJob},
+   * Returns a new request with the queue, the type, the defaults and the payload. Override fields with its setters, and pass it to {@code enqueueJob},
    * {@code enqueueJobs} or {@link TestJob#of}.
    *
-   * @throws IllegalArgumentException if the payload cannot be written as a JSON object, or if the type is {@link #strict} and the payload would not
-   *     arrive as sent
+   * @throws IllegalArgumentException if the payload cannot be written as a JSON object, if the type is {@link #strict} and the payload would not
+   *     arrive as sent, or if the defaults set {@code type}
    */
   public EnqueueJobRequest request(P payload) {
     Map<String, @Nullable Object> json = codec.payload(payload);
     roundTrip.check(payload, () -> codec.decode(json, payloadType));
-    EnqueueJobRequest request = new EnqueueJobRequest();
-    defaults.accept(request);
-    return request.queue(queue).payload(json);
+    return apply(defaults, new EnqueueJobRequest().type(name)).queue(queue).payload(json);
   }
 
   /**
@@ -89,9 +122,15 @@ public final class JobType<P> {
 
   /** Like {@link #outboxJson(Object)}, with fields that override the defaults, as in {@code job -> job.sequenceKey("order-42")}. */
   public String outboxJson(P payload, Consumer<EnqueueJobRequest> overrides) {
-    EnqueueJobRequest request = request(payload);
-    overrides.accept(request);
-    return Enqueueing.toJson(request);
+    return Enqueueing.toJson(apply(overrides, request(payload)));
+  }
+
+  private EnqueueJobRequest apply(Consumer<EnqueueJobRequest> options, EnqueueJobRequest request) {
+    options.accept(request);
+    if (!Objects.equals(name, request.getType())) {
+      throw new IllegalArgumentException("type cannot be a default or an override; set it with JobType.named");
+    }
+    return request;
   }
 
   boolean isStrict() {

@@ -36,7 +36,7 @@ final class ReceivedObject extends LinkedHashMap<String, @Nullable Object> {
     verbatim.forEach((key, value) -> put(key, copy(value, value, (leaf, same) -> leaf instanceof BigDecimal exact ? rounding.apply(exact) : leaf)));
   }
 
-  /** Makes the mapper read the payloads of jobs and the values of steps as this class. */
+  /** Makes the mapper read the payloads and results of jobs and the values of steps as this class. */
   static ObjectMapper register(ObjectMapper mapper, Function<BigDecimal, Number> rounding) {
     return mapper.registerModule(new SimpleModule("received-objects").setMixInAnnotation(Job.class, JobFields.class)
         .setMixInAnnotation(Step.class, StepFields.class).addDeserializer(ReceivedObject.class, new Reader(rounding)));
@@ -75,6 +75,10 @@ final class ReceivedObject extends LinkedHashMap<String, @Nullable Object> {
     @JsonDeserialize(as = ReceivedObject.class)
     @SuppressWarnings("UnusedMethod") // Jackson reads the annotation of this mix-in.
     void setPayload(Map<String, Object> payload);
+
+    @JsonDeserialize(as = ReceivedObject.class)
+    @SuppressWarnings("UnusedMethod") // Jackson reads the annotation of this mix-in.
+    void setResult(Map<String, Object> result);
   }
 
   private interface StepFields {

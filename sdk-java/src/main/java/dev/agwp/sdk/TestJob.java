@@ -35,12 +35,18 @@ public final class TestJob {
    * @throws IllegalArgumentException if the payload cannot be written as JSON
    */
   public static TestJob of(EnqueueJobRequest request) {
+    Job job = queued(request);
+    return new TestJob(job.state(JobState.CLAIMED).attempts(1L).claimedBy("test|test").claimedAt(job.getCreatedAt()),
+        new MemorySteps(job.getJobId()));
+  }
+
+  /** Returns the job that a server would create for the request. */
+  static Job queued(EnqueueJobRequest request) {
     OffsetDateTime now = OffsetDateTime.now(ZoneOffset.UTC);
-    Job job = new Job().jobId(UUID.randomUUID().toString()).state(JobState.CLAIMED).priority(0).attempts(1L).maxAttempts(MAX_ATTEMPTS_DEFAULT)
-        .claimedBy("test|test").runAt(now).createdAt(now).updatedAt(now).claimedAt(now);
+    Job job = new Job().jobId(UUID.randomUUID().toString()).state(JobState.QUEUED).priority(0).attempts(0L).maxAttempts(MAX_ATTEMPTS_DEFAULT)
+        .runAt(now).createdAt(now).updatedAt(now);
     try {
-      return new TestJob(ReceivedObject.JSON.readerForUpdating(job).readValue(Transport.JSON.writeValueAsBytes(request)),
-          new MemorySteps(job.getJobId()));
+      return ReceivedObject.JSON.readerForUpdating(job).readValue(Transport.JSON.writeValueAsBytes(request));
     } catch (IOException unwritable) {
       throw new IllegalArgumentException("the payload cannot be written as JSON: " + unwritable.getMessage(), unwritable);
     }

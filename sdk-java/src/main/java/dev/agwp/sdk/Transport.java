@@ -52,7 +52,10 @@ final class Transport {
       .setDefaultPropertyInclusion(JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS));
 
   private final URI server;
+  /** Null with a recorder. */
   private final Connections connections;
+  /** Null unless this is the transport of a {@link RecordingClient}. */
+  private final Recorder recorder;
   private final Bearer bearer;
   private final ObjectMapper reader;
   private final CountDownLatch closed;
@@ -63,8 +66,19 @@ final class Transport {
   private final Enqueueing enqueueing;
 
   Transport(URI server, Connections connections, Bearer bearer, ObjectMapper reader, Duration requestTimeout, int triesMax) {
+    this(server, connections, null, bearer, reader, requestTimeout, triesMax);
+  }
+
+  /** Creates a transport that opens no connection. Its URL and timeout are never used. */
+  Transport(Recorder recorder) {
+    this(URI.create("http://recording.invalid"), null, recorder, new Bearer(null), ReceivedObject.JSON, Duration.ofSeconds(1), 1);
+  }
+
+  private Transport(URI server, Connections connections, Recorder recorder, Bearer bearer, ObjectMapper reader, Duration requestTimeout,
+      int triesMax) {
     this.server = server;
     this.connections = connections;
+    this.recorder = recorder;
     this.bearer = bearer;
     this.reader = reader;
     this.closed = new CountDownLatch(1);
@@ -77,6 +91,7 @@ final class Transport {
   private Transport(Transport shared, Duration requestTimeout, int triesMax, Duration inAll, Enqueueing enqueueing) {
     this.server = shared.server;
     this.connections = shared.connections;
+    this.recorder = shared.recorder;
     this.bearer = shared.bearer;
     this.reader = shared.reader;
     this.closed = shared.closed;
@@ -139,6 +154,9 @@ final class Transport {
     HttpRequest.Builder request = call.request(base()).timeout(timeout);
     bearer.authorize(request);
     try {
+      if (recorder != null) {
+        return call.read(reader, recorder.respond(call, request.build()));
+      }
       HttpResponse<byte[]> answer = connections.send(request.build(), System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout));
       int status = answer.statusCode();
       if (status >= REDIRECT) {

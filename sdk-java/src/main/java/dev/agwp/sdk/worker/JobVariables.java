@@ -17,6 +17,7 @@ final class JobVariables {
     variables.put("AGWP_QUEUE", job.getQueue());
     variables.put("AGWP_ATTEMPTS", String.valueOf(claimed.attempts()));
     Optional.ofNullable(job.getName()).ifPresent(name -> variables.put("AGWP_JOB_NAME", name));
+    Optional.ofNullable(job.getType()).ifPresent(type -> variables.put("AGWP_JOB_TYPE", type));
     Optional.ofNullable(job.getSubject()).ifPresent(subject -> variables.put("AGWP_SUBJECT", subject));
     JobSubjects.commit(job).ifPresent(commit -> variables.put("AGWP_COMMIT", commit));
     Optional.ofNullable(job.getSubjectDigest()).ifPresent(digest -> variables.put("AGWP_SUBJECT_DIGEST", digest));
