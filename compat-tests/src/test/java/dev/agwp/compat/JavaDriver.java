@@ -71,7 +71,8 @@ public final class JavaDriver {
       case "close" -> close().thenRun(() -> tell(event("closed")));
       case "clock" -> tell(event("clock").put("id", order.path("id").asInt()).put("now_ms", System.currentTimeMillis()));
       case "call" -> tell(Calls.answer(order).put("id", order.path("id").asInt()));
-      case "enqueue_sum", "enqueue_sample", "await_job", "sign", "verify" -> tell(typedCommand(order).put("id", order.path("id").asInt()));
+      case "enqueue_sum", "enqueue_sample", "enqueue_named", "await_job", "await_result", "sign", "verify" ->
+          tell(typedCommand(order).put("id", order.path("id").asInt()));
       case "serve" -> {
         JavaTypedJobs.serve(order, jobId -> tell(event("claimed").put("job_id", jobId)));
         System.exit(0);

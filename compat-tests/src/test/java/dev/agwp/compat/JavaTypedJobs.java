@@ -12,9 +12,11 @@ import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.ClaimedJob;
 import dev.agwp.sdk.JobFailedException;
 import dev.agwp.sdk.JobMiddleware;
+import dev.agwp.sdk.JobResultException;
 import dev.agwp.sdk.JobRouter;
 import dev.agwp.sdk.JobStatement;
 import dev.agwp.sdk.JobType;
+import dev.agwp.sdk.JobTypeWithResult;
 import dev.agwp.sdk.OpenTelemetryMiddleware;
 import dev.agwp.sdk.Outcome;
 import dev.agwp.sdk.Worker;
@@ -41,6 +43,8 @@ final class JavaTypedJobs {
 
   record Script(String action, String until, String key) {}
 
+  record Quotient(long quotient, long remainder) {}
+
   private JavaTypedJobs() {}
 
   /** Runs a command that has a response, and returns the response's body. */
@@ -50,6 +54,8 @@ final class JavaTypedJobs {
     return switch (order.get("do").asText()) {
       case "enqueue_sum" -> enqueueSum(order, body);
       case "enqueue_sample" -> enqueueSample(order, body);
+      case "enqueue_named" -> body.put("job_id", enqueueNamed(order).getJobId());
+      case "await_result" -> awaitResult(order, body);
       case "await_job" -> body.put("state", awaitJob(order).getState());
       case "sign" -> body.put("envelope", new String(DsseEnvelope.sign(bytes(order, "statement"), SigningKey.ofPem(key)).toJson(), UTF_8));
       case "verify" -> body.put("signed", DsseEnvelope.parse(bytes(order, "envelope")).isSignedBy(VerificationKey.ofPem(key)));
@@ -59,10 +65,24 @@ final class JavaTypedJobs {
 
   /** Returns after a signal. {@code onWait} receives the ID of each job that starts to wait. */
   static void serve(JsonNode order, Consumer<String> onWait) {
+    JobTypeWithResult<Script, Quotient> signed =
+        JobType.of(order.get("script_queue").asText(), Script.class).named("signed").returning(Quotient.class);
     JobRouter router = new JobRouter().use(new OpenTelemetryMiddleware()).use(logging("outer")).use(logging("inner"))
         .handle(sumType(order.get("sum_queue").asText()), (sum, job) -> {
           job.log().print("sum");
           return sum.a() + sum.b();
+        })
+        .handle(productType(order.get("sum_queue").asText()), (sum, job) -> sum.a() * sum.b())
+        .handle(quotientType(order.get("sum_queue").asText()), (sum, job) -> {
+          if (sum.b() == 0) {
+            throw new JobFailedException("division by zero");
+          }
+          return new Quotient(sum.a() / sum.b(), sum.a() % sum.b());
+        })
+        .handleOutcome(signed, (script, job) -> {
+          Quotient result = new Quotient(3, 1);
+          SigningKey key = SigningKey.ofPem(Files.readString(Path.of(script.key())));
+          return signed.passed(result).withAttestation(JobStatement.passed(job).with("output", result).sign(key));
         })
         .handle(JobType.of(order.get("sample_queue").asText(), JavaSample.class).strict(), (sample, job) -> sample.describe())
         .handle(JobType.of(order.get("script_queue").asText(), Script.class), (script, job) -> run(script, job, onWait));
@@ -134,6 +154,38 @@ final class JavaTypedJobs {
     } catch (IllegalArgumentException rejected) {
       return body.put("rejected", rejected.getMessage());
     }
+  }
+
+  private static Job enqueueNamed(JsonNode order) {
+    try (AgwpClient client = client(order)) {
+      return client.enqueue(namedType(order), new Sum(order.get("a").asLong(), order.get("b").asLong()));
+    }
+  }
+
+  private static ObjectNode awaitResult(JsonNode order, ObjectNode body) {
+    try (AgwpClient client = client(order)) {
+      Duration timeout = Duration.ofSeconds(order.get("timeout_seconds").asInt());
+      return body.putPOJO("result", client.awaitResult(namedType(order), order.get("job_id").asText(), timeout));
+    } catch (JobResultException.Timeout failed) {
+      return body.put("error", "timeout").put("message", failed.getMessage());
+    } catch (JobResultException.NotPassed failed) {
+      return body.put("error", "not_passed").put("message", failed.getMessage());
+    } catch (JobResultException.InvalidResult failed) {
+      return body.put("error", "invalid_result").put("message", failed.getMessage());
+    }
+  }
+
+  private static JobTypeWithResult<Sum, ?> namedType(JsonNode order) {
+    String queue = order.get("queue").asText();
+    return order.get("type").asText().equals("product") ? productType(queue) : quotientType(queue);
+  }
+
+  private static JobTypeWithResult<Sum, Long> productType(String queue) {
+    return JobType.of(queue, Sum.class).named("product").returning(long.class);
+  }
+
+  private static JobTypeWithResult<Sum, Quotient> quotientType(String queue) {
+    return JobType.of(queue, Sum.class).named("quotient").returning(Quotient.class);
   }
 
   private static Job awaitJob(JsonNode order) {

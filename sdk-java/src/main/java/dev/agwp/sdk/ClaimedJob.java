@@ -171,10 +171,6 @@ public final class ClaimedJob {
     return claim != null && claim.isWaiting();
   }
 
-  JobCodec codec() {
-    return codec;
-  }
-
   /** Sets the codec of step values to that of the job's type. */
   void setCodec(JobCodec typeCodec) {
     codec = typeCodec;

@@ -21,15 +21,14 @@ import java.util.stream.Stream;
 @NullMarked
 public final class JobStatement {
   private static final Set<String> STANDARD_FIELDS =
-      Set.of("job_id", "queue", "job_type", "check", "fencing_token", "principal", "worker", "result", "payload_digest");
+      Set.of("job_id", "queue", "check", "fencing_token", "principal", "worker", "result", "payload_digest");
 
   private final ObjectNode statement = Transport.JSON.createObjectNode();
   private final ObjectNode predicate;
-  private final JobCodec codec;
+  private final boolean hasType;
 
   private JobStatement(ClaimedJob claimed, String result) {
     Job job = claimed.job();
-    codec = claimed.codec();
     if (job.getSubject() == null && job.getSubjectDigest() == null) {
       throw new IllegalArgumentException("job " + job.getJobId() + " has no subject to attest; enqueue it with subject or subject_digest");
     }
@@ -38,7 +37,8 @@ public final class JobStatement {
         .forEach(digest -> subjects.addObject().put("name", job.getJobId()).putObject("digest").put(digest[0], digest[1]));
     predicate = statement.put("predicateType", Statement.JOB_PREDICATE).putObject("predicate");
     predicate.put("job_id", job.getJobId()).put("queue", job.getQueue());
-    if (job.getType() != null) {
+    hasType = job.getType() != null;
+    if (hasType) {
       predicate.put("job_type", job.getType());
     }
     if (job.getName() != null) {
@@ -71,16 +71,15 @@ public final class JobStatement {
   }
 
   /**
-   * Adds a field to the predicate. The value can be typed, such as a record, and is converted like the result of the job's handler.
+   * Adds a field to the predicate. The value can be typed, such as a record. To sign a result in its stored form, pass {@link Outcome#result}.
    *
    * @throws IllegalArgumentException if the builder sets that field itself, or if the value cannot be written as JSON
    */
   public JobStatement with(String field, @Nullable Object value) {
-    if (STANDARD_FIELDS.contains(field)) {
+    if (STANDARD_FIELDS.contains(field) || (hasType && field.equals("job_type"))) {
       throw new IllegalArgumentException("the predicate field " + field + " comes from the job and cannot be replaced");
     }
-    // A tree would drop the trailing zeros of decimals, which a result keeps.
-    predicate.putPOJO(field, codec.encode(value));
+    predicate.set(field, Transport.JSON.valueToTree(value));
     return this;
   }
 

@@ -99,8 +99,8 @@ public final class JobType<P> {
   }
 
   /**
-   * Returns a new request with the queue, the type, the defaults and the payload. Override fields with its setters, and pass it to {@code enqueueJob},
-   * {@code enqueueJobs} or {@link TestJob#of}.
+   * Returns a new request with the queue, the type, the defaults and the payload. Override fields with its setters, and pass it to
+   * {@code enqueueJob}, {@code enqueueJobs} or {@link TestJob#of}.
    *
    * @throws IllegalArgumentException if the payload cannot be written as a JSON object, if the type is {@link #strict} and the payload would not
    *     arrive as sent, or if the defaults set {@code type}

@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
         "Claims jobs and runs COMMAND for each job, or with --run-checks the checks of agwp gate.",
         "",
         "COMMAND gets the payload as JSON on standard input, and in its environment AGWP_JOB_ID, AGWP_QUEUE, AGWP_ATTEMPTS, "
-            + "AGWP_JOB_NAME, AGWP_SUBJECT, AGWP_COMMIT, AGWP_SUBJECT_DIGEST and TRACEPARENT (when the job has them). "
+            + "AGWP_JOB_NAME, AGWP_JOB_TYPE, AGWP_SUBJECT, AGWP_COMMIT, AGWP_SUBJECT_DIGEST and TRACEPARENT (when the job has them). "
             + "AGWP_PAYLOAD is the payload, and AGWP_PAYLOAD_<KEY> is each "
             + "top-level string, number or boolean: commit-sha becomes AGWP_PAYLOAD_COMMIT_SHA. A variable holds up to 128 KiB. "
             + "AGWP_OMITTED_FIELDS is set if a field has no variable, and lists those keys as a JSON array.",

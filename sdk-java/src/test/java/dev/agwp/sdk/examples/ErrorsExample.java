@@ -15,12 +15,12 @@ final class ErrorsExample {
     try {
       return client.getJob(jobId).getState();
     } catch (NoAnswerException unknown) {
-      return "not known: " + unknown.getMessage();
-    } catch (AgwpException refused) {
-      if ("unknown_job".equals(refused.reason())) {
+      return "unknown: " + unknown.getMessage();
+    } catch (AgwpException rejected) {
+      if ("unknown_job".equals(rejected.reason())) {
         return "no such job";
       }
-      throw refused;
+      throw rejected;
     }
     // end::errors
   }

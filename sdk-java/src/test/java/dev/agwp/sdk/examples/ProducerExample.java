@@ -18,9 +18,9 @@ final class ProducerExample {
           .queue("validate")
           .payload(Map.of("path", path))
           .uniqueKey("validate:" + path));
-    } catch (AgwpException refused) {
-      System.err.println(refused.code() + ": " + refused.getMessage() + " " + refused.fieldErrors());
-      throw refused;
+    } catch (AgwpException rejected) {
+      System.err.println(rejected.code() + ": " + rejected.getMessage() + " " + rejected.fieldErrors());
+      throw rejected;
     }
     // end::producer
   }

@@ -4,15 +4,18 @@ import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.JobFailedException;
 import dev.agwp.sdk.JobRouter;
 import dev.agwp.sdk.JobType;
+import dev.agwp.sdk.JobTypeWithResult;
 import dev.agwp.sdk.OpenTelemetryMiddleware;
 import dev.agwp.sdk.model.Job;
 import java.util.List;
 
 /** A job type, its producer and its router. */
 final class TypedJobsExample {
+  // tag::type
   record Review(String text) {}
 
-  static final JobType<Review> REVIEW = JobType.of("reviews", Review.class).strict();
+  static final JobTypeWithResult<Review, Integer> REVIEW = JobType.of("texts", Review.class).named("review").strict().returning(int.class);
+  // end::type
 
   private TypedJobsExample() {}
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.JobRouter;
 import dev.agwp.sdk.Outcome;
+import dev.agwp.sdk.RecordingClient;
 import dev.agwp.sdk.TestJob;
 import dev.agwp.sdk.Worker;
 import dev.agwp.sdk.examples.TypedJobsExample.Review;
@@ -13,7 +14,6 @@ import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.SharedServer;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class TypedJobsExampleTest {
@@ -29,6 +29,18 @@ final class TypedJobsExampleTest {
   }
   // end::test
 
+  // tag::recording
+  @Test
+  void the_producer_enqueues_three_reviews() {
+    RecordingClient client = new RecordingClient();
+
+    TypedJobsExample.enqueue(client);
+
+    assertEquals(List.of(new Review("urgent"), new Review("first"), new Review("second")), client.payloads(REVIEW));
+    assertEquals(9, client.requests().get(0).getPriority());
+  }
+  // end::recording
+
   @Test
   void the_router_processes_the_enqueued_jobs() {
     try (AgwpClient client = AgwpClient.builder(SharedServer.uri()).build();
@@ -36,7 +48,7 @@ final class TypedJobsExampleTest {
       List<Job> batch = TypedJobsExample.enqueue(client);
       new Thread(worker::run).start();
 
-      assertEquals(Map.of("value", 6), client.awaitJob(batch.get(1).getJobId(), Duration.ofSeconds(30)).getResult());
+      assertEquals(6, client.awaitResult(REVIEW, batch.get(1).getJobId(), Duration.ofSeconds(30)));
     }
   }
 }

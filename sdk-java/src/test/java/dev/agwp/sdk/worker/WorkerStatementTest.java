@@ -59,17 +59,18 @@ final class WorkerStatementTest {
     Path key = Files.writeString(directory.resolve("key.pem"),
         "-----BEGIN PRIVATE KEY-----\n" + Base64.getEncoder().encodeToString(der) + "\n-----END PRIVATE KEY-----\n");
     client.updateQueue(queue, new UpdateQueueRequest().attestation(AttestationPolicy.REQUIRED));
-    String jobId = enqueue(new EnqueueJobRequest().name("lint").subject("gitCommit:" + COMMIT).subjectDigest("sha256:" + SHA256)
+    String jobId = enqueue(new EnqueueJobRequest().name("lint").type("check.lint").subject("gitCommit:" + COMMIT).subjectDigest("sha256:" + SHA256)
         .payload(Map.of("target", "lint")));
 
-    work("--key", key.toString(), "--", "sh", "-c", "echo $AGWP_JOB_NAME $AGWP_SUBJECT $AGWP_COMMIT");
+    work("--key", key.toString(), "--", "sh", "-c", "echo $AGWP_JOB_NAME $AGWP_JOB_TYPE $AGWP_SUBJECT $AGWP_COMMIT");
 
-    String log = "lint gitCommit:" + COMMIT + " " + COMMIT + "\n";
+    String log = "lint check.lint gitCommit:" + COMMIT + " " + COMMIT + "\n";
     assertThat(JobLogs.read(client, jobId, 1)).isEqualTo(log);
     JsonNode statement = JSON.readTree(DsseEnvelope.parse(client.getAttestation(jobId)).payload());
     assertThat(statement.get("subject").findValues("digest"))
         .containsExactly(JSON.valueToTree(Map.of("gitCommit", COMMIT)), JSON.valueToTree(Map.of("sha256", SHA256)));
     assertThat(statement.at("/predicate/check").asText()).isEqualTo("lint");
+    assertThat(statement.at("/predicate/job_type").asText()).isEqualTo("check.lint");
     assertThat("sha256:" + statement.at("/predicate/payload_digest/sha256").asText()).isEqualTo(digest("{\"target\":\"lint\"}"));
     assertThat("sha256:" + statement.at("/predicate/log_digest/sha256").asText()).isEqualTo(digest(log));
   }
@@ -90,9 +91,9 @@ final class WorkerStatementTest {
   void job_without_a_name_or_commit_has_no_check_and_no_such_variables() throws IOException {
     String jobId = enqueue(new EnqueueJobRequest().subject("sha512:" + SHA256.repeat(2)));
 
-    work("--", "sh", "-c", "echo ${AGWP_JOB_NAME-unset} ${AGWP_COMMIT-unset}");
+    work("--", "sh", "-c", "echo ${AGWP_JOB_NAME-unset} ${AGWP_JOB_TYPE-unset} ${AGWP_COMMIT-unset}");
 
-    assertThat(client.getJob(jobId).getSummary()).isEqualTo("unset unset");
+    assertThat(client.getJob(jobId).getSummary()).isEqualTo("unset unset unset");
     JsonNode statement = statement(jobId);
     assertThat(statement.get("subject").findValues("digest")).containsExactly(JSON.valueToTree(Map.of("sha512", SHA256.repeat(2))));
     assertThat(statement.at(ANNOTATIONS).has("agwp_check")).isFalse();
