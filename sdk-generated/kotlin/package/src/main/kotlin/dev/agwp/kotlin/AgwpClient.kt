@@ -17,7 +17,7 @@ import kotlin.time.toJavaDuration
  * answered 429, and, for operations that are safe to repeat, when it answered 502 to 504 or the answer was lost. Each function says which it is.
  * Cancelling the caller breaks the call off, and whether the server did it is then not known.
  */
-class AgwpClient private constructor(transport: Transport) : Operations(transport), AutoCloseable {
+open class AgwpClient internal constructor(transport: Transport) : Operations(transport), AutoCloseable {
   /**
    * @param server where it is reached, for example `http://127.0.0.1:8080`
    * @param token gives the bearer token that says who calls. It is asked before each request, by several threads at once, so that a changed
@@ -78,6 +78,19 @@ class AgwpClient private constructor(transport: Transport) : Operations(transpor
    */
   suspend fun <P : Any> enqueue(type: JobType<P>, payload: P, overrides: JobOptions.() -> Unit = {}): Job =
     enqueueJob(type.request(payload, overrides))
+
+  /** Enqueues a job of a type that declares its result. */
+  suspend fun <P : Any> enqueue(type: JobTypeWithResult<P, *>, payload: P, overrides: JobOptions.() -> Unit = {}): Job =
+    enqueue(type.jobType, payload, overrides)
+
+  /**
+   * Waits as [awaitJob] does, and returns the job's result as the declared type.
+   *
+   * @throws JobResultException if the timeout has passed, the job has not passed, or the job has another type or a result that does not decode
+   * @throws AgwpException as [awaitJob] does
+   */
+  suspend fun <R> awaitResult(type: JobTypeWithResult<*, R>, jobId: String, timeout: Duration): R =
+    type.resultOf(onAThread { transport.java.awaitJob(jobId, timeout.inJava()) })
 
   /**
    * Waits until a job has ended, for [most] in whole seconds at most; the `finishedAt` of one that has not is null.

@@ -9,17 +9,23 @@ import java.lang.reflect.Type
 import kotlin.reflect.KClass
 
 /**
- * A queue, the type of its payloads and default options, shared by producers and workers.
+ * A queue, an optional name, the type of its payloads and default options, shared by producers and workers.
  *
  * @property queue the queue that holds the jobs of this type
+ * @property name the `type` of these jobs, or null; see [named]
  */
-class JobType<P : Any> @PublishedApi internal constructor(
+class JobType<P : Any> private constructor(
   val queue: String,
+  val name: String?,
   internal val payloadType: Type,
   strict: Boolean,
   private val defaults: JobOptions.() -> Unit,
 ) {
   internal val roundTrip = RoundTrip("payload", queue, strict)
+
+  @PublishedApi
+  internal constructor(queue: String, payloadType: Type, strict: Boolean, defaults: JobOptions.() -> Unit) :
+    this(queue, null, payloadType, strict, defaults)
 
   @PublishedApi
   internal constructor(queue: String, payloadType: Type, defaults: JobOptions.() -> Unit) : this(queue, payloadType, false, defaults)
@@ -32,6 +38,27 @@ class JobType<P : Any> @PublishedApi internal constructor(
     this(queue, payloadClass.java, strict, defaults)
 
   /**
+   * Returns a copy whose jobs have this `type`, so that it can share its queue with other job types. Requires server 1.10.0 or later.
+   *
+   * @param name 1 to 256 characters of `A-Z a-z 0-9 . _ : -`
+   * @throws IllegalArgumentException if the name is malformed
+   */
+  fun named(name: String): JobType<P> {
+    // The Java SDK validates the name.
+    dev.agwp.sdk.JobType.of(queue, Any::class.java).named(name)
+    return JobType(queue, name, payloadType, roundTrip.isStrict, defaults)
+  }
+
+  /** Returns this job type with a declared result, whose class has no type parameters. `Unit` means no result. */
+  fun <R : Any> returning(resultClass: KClass<R>): JobTypeWithResult<P, R> = JobTypeWithResult(this, resultClass.javaObjectType, false)
+
+  /**
+   * Returns this job type with a declared result that may be generic or nullable, as in `returning<List<String>>()`. This function is inline, so the
+   * caller needs a `jvmTarget` of 17 or later.
+   */
+  inline fun <reified R> returning(): JobTypeWithResult<P, R> = JobTypeWithResult(this, object : TypeReference<R>() {}.type, null is R)
+
+  /**
    * Builds the request for one job, for example for [AgwpClient.enqueueJobs].
    *
    * @param overrides applied after the defaults of this type
@@ -40,7 +67,7 @@ class JobType<P : Any> @PublishedApi internal constructor(
   fun request(payload: P, overrides: JobOptions.() -> Unit = {}): EnqueueJobRequest {
     val json = encodePayload(payload)
     roundTrip.check(payload) { decode(json).getOrThrow() }
-    return JobOptions().apply(defaults).apply(overrides).request(queue, json)
+    return JobOptions().apply(defaults).apply(overrides).request(queue, json).copy(type = name)
   }
 
   /**

@@ -1960,4 +1960,36 @@ open class Operations internal constructor(internal val transport: Transport) {
       createdBefore,
       name = null,
     )
+  /** [changeJobs] with the parameters of release 1.9.0. */
+  suspend fun changeJobs(
+    change: JobChangeKind,
+    queue: kotlin.String? = null,
+    labels: kotlin.collections.List<kotlin.String>? = null,
+    worker: kotlin.String? = null,
+    errorReason: kotlin.String? = null,
+    text: kotlin.String? = null,
+    createdAfter: java.time.OffsetDateTime? = null,
+    createdBefore: java.time.OffsetDateTime? = null,
+    priority: kotlin.Int? = null,
+    runAt: java.time.OffsetDateTime? = null,
+    dryRun: kotlin.Boolean? = null,
+    requestId: kotlin.String? = null,
+    state: kotlin.String? = null,
+  ): JobChange =
+    changeJobs(
+      change,
+      queue,
+      labels,
+      worker,
+      errorReason,
+      text,
+      createdAfter,
+      createdBefore,
+      priority,
+      runAt,
+      dryRun,
+      requestId,
+      state,
+      type = null,
+    )
 }

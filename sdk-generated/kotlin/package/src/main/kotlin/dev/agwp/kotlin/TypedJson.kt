@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.type.LogicalType
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule
 import com.fasterxml.jackson.module.kotlin.KotlinFeature
 import com.fasterxml.jackson.module.kotlin.jacksonMapperBuilder
+import java.lang.reflect.Type
 import kotlin.time.Duration
 import kotlin.time.Instant
 import kotlin.uuid.ExperimentalUuidApi
@@ -39,11 +40,22 @@ internal fun <P : Any> JobType<P>.decode(payload: Map<String, Any?>): Result<P> 
   } catch (invalid: IllegalArgumentException) {
     // The worker's type is at fault, so the job must survive until the worker is fixed.
     if (invalid.cause is InvalidDefinitionException) throw invalid
-    val mapping = invalid.cause as? JsonMappingException
-    val path = mapping?.path.orEmpty().joinToString("") { if (it.fieldName != null) ".${it.fieldName}" else "[${it.index}]" }
-    val message = "payload$path: ${mapping?.originalMessage ?: invalid.message}"
-    Result.failure(IllegalArgumentException(message.truncated(), invalid))
+    Result.failure(invalid.withPath("payload"))
   }
+
+/** Decodes a stored result or its member `value`, or throws an IllegalArgumentException that names the invalid field. */
+internal fun decodeResult(json: Any?, type: Type): Any? =
+  try {
+    DECODER.convertValue<Any?>(json, DECODER.constructType(type))
+  } catch (invalid: IllegalArgumentException) {
+    throw invalid.withPath("result")
+  }
+
+private fun IllegalArgumentException.withPath(root: String): IllegalArgumentException {
+  val mapping = cause as? JsonMappingException
+  val path = mapping?.path.orEmpty().joinToString("") { if (it.fieldName != null) ".${it.fieldName}" else "[${it.index}]" }
+  return IllegalArgumentException("$root$path: ${mapping?.originalMessage ?: message}".truncated(), this)
+}
 
 /** Returns as much of the string as fits in an outcome. */
 internal fun String.truncated(): String = take(dev.agwp.sdk.Outcome.TEXT_CHARS_MAX).trimEnd(Char::isHighSurrogate)

@@ -126,8 +126,8 @@ class AgwpTest {
     // tag::claim
     val claimed = agwp.jobs.claimJob(ClaimJobRequest(queues = listOf(queue), worker = "w1", waitSeconds = 20)).answer().jobs
     for (each in claimed) {
-      val verdict = CompleteJobRequest(worker = "w1", outcome = JobOutcome.PASSED, fencingToken = each.attempts)
-      agwp.jobs.completeJob(each.jobId, verdict).answer()
+      val completion = CompleteJobRequest(worker = "w1", outcome = JobOutcome.PASSED, fencingToken = each.attempts)
+      agwp.jobs.completeJob(each.jobId, completion).answer()
     }
     // end::claim
     assertEquals(listOf(job.jobId), claimed.map { it.jobId })
@@ -278,9 +278,9 @@ class AgwpTest {
     try {
       agwp.jobs.heartbeatJob(job.jobId, HeartbeatJobRequest(worker = "w1", fencingToken = job.attempts)).answer()
       true
-    } catch (refused: AgwpException) {
-      if (refused.code != "not_found") throw refused
-      println("Stop working on it, ${refused.reason}: ${refused.message}")
+    } catch (rejected: AgwpException) {
+      if (rejected.code != "not_found") throw rejected
+      println("Claim lost, ${rejected.reason}: ${rejected.message}")
       false
     }
   // end::errors

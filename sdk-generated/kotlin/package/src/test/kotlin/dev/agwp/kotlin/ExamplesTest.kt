@@ -31,7 +31,7 @@ class ExamplesTest {
     working.cancelAndJoin()
     assertEquals("succeeded", stateOf(client, job.jobId))
     assertEquals("no such job", stateOf(client, "none"))
-    assertTrue(stateOf(AgwpClient("http://127.0.0.1:2", triesMax = 1), "none").startsWith("not known: no response from"))
+    assertTrue(stateOf(AgwpClient("http://127.0.0.1:2", triesMax = 1), "none").startsWith("unknown: no response from"))
 
     // tag::retries
     val once = client.with(requestTimeout = 2.seconds, triesMax = 1).getJob(job.jobId)
@@ -57,9 +57,9 @@ class ExamplesTest {
     try {
       client.getJob(jobId).state
     } catch (unknown: NoAnswerException) {
-      "not known: ${unknown.message}"
-    } catch (refused: AgwpException) {
-      if (refused.reason == "unknown_job") "no such job" else throw refused
+      "unknown: ${unknown.message}"
+    } catch (rejected: AgwpException) {
+      if (rejected.reason == "unknown_job") "no such job" else throw rejected
     }
   // end::errors
 

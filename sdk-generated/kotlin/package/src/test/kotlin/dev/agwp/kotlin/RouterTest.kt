@@ -152,7 +152,7 @@ class RouterTest {
 
     val request = type.request(Unit) { options = JobOptions::class.memberProperties.associate { it.name to it.get(this) } }
 
-    assertEquals(EnqueueJobRequest::class.memberProperties.associate { it.name to it.get(request) } - "queue" - "payload", options)
+    assertEquals(EnqueueJobRequest::class.memberProperties.associate { it.name to it.get(request) } - "queue" - "type" - "payload", options)
     assertNull(type.request(Unit) { priority = null }.priority)
   }
 

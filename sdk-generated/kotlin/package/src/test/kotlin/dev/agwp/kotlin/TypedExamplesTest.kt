@@ -23,7 +23,7 @@ class TypedExamplesTest {
   // tag::router
   data class CountLines(val path: String)
 
-  val countLines = JobType("count-lines", CountLines::class, strict = true) { timeoutSeconds = 60 }
+  val countLines = JobType("files", CountLines::class, strict = true) { timeoutSeconds = 60 }.named("count-lines").returning(Int::class)
 
   val router = Router {
     install { job, next -> measureTimedValue { next(job) }.also { println("${job.id} took ${it.duration}") }.value }
@@ -56,8 +56,8 @@ class TypedExamplesTest {
     val working = launch { work(client) }
 
     assertEquals(
-      listOf("README.md", "pom.xml", "LICENSE").map { mapOf("value" to File(it).readLines().size) },
-      (listOf(job) + batch.jobs).map { client.awaitJob(it.jobId, 1.minutes).result },
+      listOf("README.md", "pom.xml", "LICENSE").map { File(it).readLines().size },
+      (listOf(job) + batch.jobs).map { client.awaitResult(countLines, it.jobId, 1.minutes) },
     )
     working.cancelAndJoin()
   }
@@ -71,6 +71,18 @@ class TypedExamplesTest {
     assertEquals("reading missing.txt", job.log.trim())
   }
   // end::test
+
+  // tag::recording
+  @Test
+  fun the_producer_enqueues_one_job() = runBlocking {
+    val client = RecordingClient()
+
+    client.enqueue(countLines, CountLines("README.md")) { priority = 10 }
+
+    assertEquals(listOf(CountLines("README.md")), client.payloads(countLines))
+    assertEquals(10, client.requests.single().priority)
+  }
+  // end::recording
 
   // tag::attest
   fun attested(job: ClaimedJob, key: SigningKey): Outcome {

@@ -9,7 +9,7 @@ import dev.agwp.sdk.JobStatement
  * digest covers the job's whole payload, including fields that the job type does not have.
  *
  * @param passed whether the statement's result is `PASSED` or `FAILED`
- * @param extra additional fields of the predicate
+ * @param extra additional fields of the predicate, whose values can be typed and are converted like a result
  * @throws IllegalArgumentException if the job has neither `subject` nor `subject_digest`, or if [extra] has a standard field or is not JSON
  */
 fun ClaimedJob.statement(passed: Boolean, extra: Map<String, Any?> = emptyMap()): ByteArray {

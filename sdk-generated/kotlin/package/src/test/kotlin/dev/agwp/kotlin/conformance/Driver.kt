@@ -62,7 +62,7 @@ private class Driver(private val scope: CoroutineScope) {
       "close" -> close().invokeOnCompletion { tell("closed") }
       "clock" -> tell("clock", "id" to order["id"], "now_ms" to System.currentTimeMillis())
       "call" -> runBlocking { call(order) }
-      "enqueue_sum", "enqueue_sample", "await_job", "sign", "verify" -> respond(order)
+      "enqueue_sum", "enqueue_sample", "enqueue_named", "await_job", "await_result", "sign", "verify" -> respond(order)
       "serve" -> serve(order)
       else -> error("no such order: $order")
     }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode
 import dev.agwp.kotlin.AgwpClient
 import dev.agwp.kotlin.ClaimedJob
 import dev.agwp.kotlin.JobFailedException
+import dev.agwp.kotlin.JobResultException
+import dev.agwp.kotlin.JobTypeWithResult
 import dev.agwp.kotlin.Middleware
 import dev.agwp.kotlin.OpenTelemetryMiddleware
 import dev.agwp.kotlin.Outcome
@@ -28,6 +30,15 @@ internal data class Sum(val a: Long, val b: Long)
 
 internal data class Script(val action: String, val until: String? = null, val key: String? = null)
 
+internal data class Quotient(val quotient: Long, val remainder: Long)
+
+private fun productType(queue: String) = jobType<Sum>(queue).named("product").returning<Long>()
+
+private fun quotientType(queue: String) = jobType<Sum>(queue).named("quotient").returning<Quotient>()
+
+private fun namedType(order: JsonNode): JobTypeWithResult<Sum, out Any> =
+  if (order["type"].asText() == "product") productType(order["queue"].asText()) else quotientType(order["queue"].asText())
+
 private fun sumType(queue: String) = jobType<Sum>(queue) {
   priority = 7
   maxAttempts = 3
@@ -39,6 +50,8 @@ internal suspend fun typedCommand(order: JsonNode): Map<String, Any> {
   return when (text("do")) {
     "enqueue_sum" -> AgwpClient(text("server")).use { enqueueSum(it, order) }
     "enqueue_sample" -> enqueueSample(order)
+    "enqueue_named" -> AgwpClient(text("server")).use { mapOf("job_id" to it.enqueue(namedType(order), sumIn(order)).jobId) }
+    "await_result" -> AgwpClient(text("server")).use { awaitResult(it, order) }
     "await_job" -> AgwpClient(text("server")).use { mapOf("state" to it.awaitJob(text("job_id"), order["timeout_seconds"].asInt().seconds).state) }
     "sign" -> mapOf("envelope" to DsseEnvelope.sign(text("statement").toByteArray(), SigningKey(text("key"))).toAttestation().body.decodeToString())
     else -> mapOf("signed" to DsseEnvelope.parse(text("envelope").toByteArray()).isSignedBy(VerificationKey(text("key"))))
@@ -53,6 +66,17 @@ internal fun serve(order: JsonNode) {
     handle(sumType(order["sum_queue"].asText())) { (a, b) ->
       log.print("sum")
       a + b
+    }
+    handle(productType(order["sum_queue"].asText())) { (a, b) -> a * b }
+    handle(quotientType(order["sum_queue"].asText())) { (a, b) ->
+      if (b == 0L) throw JobFailedException("division by zero")
+      Quotient(a / b, a % b)
+    }
+    val signed = jobType<Script>(order["script_queue"].asText()).named("signed").returning<Quotient>()
+    handleOutcome(signed) { script ->
+      val result = Quotient(3, 1)
+      val envelope = DsseEnvelope.sign(statement(passed = true, mapOf("output" to result)), SigningKey(File(script.key!!).readText()))
+      signed.passed(result).copy(attestation = envelope.toAttestation())
     }
     handle(jobType<Sample>(order["sample_queue"].asText(), strict = true)) { it.describe() }
     handle(jobType<Script>(order["script_queue"].asText()), ClaimedJob::runScript)
@@ -86,9 +110,23 @@ private suspend fun ClaimedJob.awaitFile(file: File) {
   while (!file.exists()) delay(20.milliseconds)
 }
 
+private fun sumIn(order: JsonNode) = Sum(order["a"].asLong(), order["b"].asLong())
+
+private suspend fun awaitResult(client: AgwpClient, order: JsonNode): Map<String, Any> =
+  try {
+    mapOf("result" to client.awaitResult(namedType(order), order["job_id"].asText(), order["timeout_seconds"].asInt().seconds))
+  } catch (failed: JobResultException) {
+    val error = when (failed) {
+      is JobResultException.Timeout -> "timeout"
+      is JobResultException.NotPassed -> "not_passed"
+      is JobResultException.InvalidResult -> "invalid_result"
+    }
+    mapOf("error" to error, "message" to failed.message.orEmpty())
+  }
+
 private suspend fun enqueueSum(client: AgwpClient, order: JsonNode): Map<String, Any> {
   val type = sumType(order["queue"].asText())
-  val sum = Sum(order["a"].asLong(), order["b"].asLong())
+  val sum = sumIn(order)
   return when (order.path("via").asText()) {
     "outbox" -> mapOf("row" to type.outboxJson(sum) { sequenceKey = "sums" })
 
