@@ -18,9 +18,8 @@ router = agwp.Router()
 
 
 @router.handler(GREET)
-def greet(greeting: Greeting, job: agwp.ClaimedJob) -> agwp.Outcome:
-    text = f"Hello, {greeting.name}"
-    return agwp.Outcome.passed(summary=text, result=text)
+def greet(greeting: Greeting, job: agwp.ClaimedJob) -> str:
+    return f"Hello, {greeting.name}"
 
 
 with agwp.Client(os.environ.get("AGWP_SERVER", "http://127.0.0.1:8080")) as client:

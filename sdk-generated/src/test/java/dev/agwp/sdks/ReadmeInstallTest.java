@@ -89,8 +89,8 @@ final class ReadmeInstallTest {
           "DEPENDENCY", readme.mavenDependency(), "MAVEN_OPTS", tools.tool().equals("mvn") ? isolatedMavenOptions() : ""), script);
 
       assertThat(output).contains(readme.output());
-      assertThat(client.listJobs("greetings", null, null, null).getJobs()).extracting(job -> job.getState() + " " + job.getSummary())
-          .containsExactly("succeeded Hello, Ada");
+      assertThat(client.listJobs("greetings", null, null, null).getJobs()).extracting(job -> job.getState() + " " + job.getType() + " " + job.getResult())
+          .containsExactly("succeeded greet {value=Hello, Ada}");
     }
     if (install.contains("git clone")) {
       Path clone = directory.resolve("agwp-src");
