@@ -231,7 +231,9 @@ lines.on('line', (text) => {
       break;
     case 'enqueue_sum':
     case 'enqueue_sample':
+    case 'enqueue_named':
     case 'await_job':
+    case 'await_result':
     case 'sign':
     case 'verify':
     case 'serve':

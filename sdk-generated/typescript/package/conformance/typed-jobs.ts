@@ -1,7 +1,7 @@
 /** The driver's commands for typed jobs, which compat-tests/drivers.md specifies. */
 import { existsSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { AgwpClient, defineJob, JobFailed, openTelemetry, Outcome, Router, Worker } from '@agwp/sdk';
+import { AgwpClient, defineJob, JobFailed, JobNotFinished, JobNotPassed, openTelemetry, Outcome, ResultError, Router, Worker } from '@agwp/sdk';
 import type { ClaimedJob, Middleware } from '@agwp/sdk';
 import { ENVELOPE_MEDIA_TYPE, InvalidEnvelope, jobStatement, SigningKey, VerificationKey } from '@agwp/sdk/attestation';
 import { context, trace } from '@opentelemetry/api';
@@ -13,6 +13,8 @@ export type Command = { id: unknown; server: string } & (
   | { do: 'enqueue_sum'; queue: string; a: number; b: number; priority?: number; via?: 'outbox' | 'idempotent' }
   | { do: 'enqueue_sample'; queue: string; strict: boolean; field: string; value: string }
   | { do: 'await_job'; job_id: string; timeout_seconds: number }
+  | { do: 'enqueue_named'; queue: string; type: string; a: number; b: number }
+  | { do: 'await_result'; queue: string; type: string; job_id: string; timeout_seconds: number }
   | { do: 'sign'; statement: string; key: string }
   | { do: 'verify'; envelope: string; key: string }
   | { do: 'serve'; sum_queue: string; script_queue: string; sample_queue: string; grace_seconds: number }
@@ -20,7 +22,12 @@ export type Command = { id: unknown; server: string } & (
 type Emit = (event: Record<string, unknown>) => void;
 
 const Script = z.object({ action: z.string(), until: z.string().default(''), key: z.string().default('') });
-const sumOn = (queue: string) => defineJob({ queue, schema: z.object({ a: z.int(), b: z.int() }), defaults: { priority: 7, maxAttempts: 3 } });
+const Operands = z.object({ a: z.int(), b: z.int() });
+const Division = z.object({ quotient: z.int(), remainder: z.int() });
+const sumOn = (queue: string) => defineJob({ queue, schema: Operands, defaults: { priority: 7, maxAttempts: 3 } });
+const productOn = (queue: string) => defineJob({ queue, type: 'product', schema: Operands, result: z.int() });
+const quotientOn = (queue: string) => defineJob({ queue, type: 'quotient', schema: Operands, result: Division });
+const named = ({ queue, type }: { queue: string; type: string }) => (type === 'product' ? productOn(queue) : quotientOn(queue));
 
 export async function obey(command: Command, emit: Emit): Promise<void> {
   try {
@@ -50,6 +57,12 @@ async function perform(command: Command, emit: Emit): Promise<object> {
       return enqueueSample(new AgwpClient(command.server), command);
     case 'await_job':
       return { state: (await new AgwpClient(command.server).awaitJob(command.job_id, { timeoutSeconds: command.timeout_seconds })).state };
+    case 'enqueue_named':
+      return { job_id: (await new AgwpClient(command.server).enqueue(named(command), { a: command.a, b: command.b })).jobId };
+    case 'await_result':
+      return new AgwpClient(command.server)
+        .awaitResult<unknown>(named(command), command.job_id, { timeoutSeconds: command.timeout_seconds })
+        .then((result) => ({ result }), describeResultError);
     case 'sign':
       return { envelope: new TextDecoder().decode(new SigningKey(command.key).sign(command.statement)) };
     case 'verify':
@@ -64,6 +77,18 @@ async function perform(command: Command, emit: Emit): Promise<object> {
           job.log.write('sum');
           return a + b;
         })
+        .handle(productOn(command.sum_queue), ({ a, b }) => a * b)
+        .handle(quotientOn(command.sum_queue), ({ a, b }) => {
+          if (b === 0) {
+            throw new JobFailed('division by zero');
+          }
+          return { quotient: Math.trunc(a / b), remainder: a % b };
+        })
+        .handle(defineJob({ queue: command.script_queue, type: 'signed', schema: Script, result: Division }), ({ key }, job) => {
+          const output = { quotient: 3, remainder: 1 };
+          const envelope = new SigningKey(readFileSync(key)).sign(jobStatement(job, 'passed', { output }));
+          return Outcome.passedWith(output).withAttestation(ENVELOPE_MEDIA_TYPE, envelope);
+        })
         .handle(sampleType(command.sample_queue, true), describeSample)
         .handle(defineJob({ queue: command.script_queue, schema: Script }), (script, job) => runScript(script, job, emit));
       const options = { label: 'typed', router, concurrency: 2, leaseSeconds: 3, graceSeconds: command.grace_seconds };
@@ -71,6 +96,16 @@ async function perform(command: Command, emit: Emit): Promise<object> {
       return process.exit(0);
     }
   }
+}
+
+function describeResultError(error: unknown): object {
+  if (!(error instanceof ResultError)) {
+    throw error;
+  }
+  return {
+    error: error instanceof JobNotFinished ? 'timeout' : error instanceof JobNotPassed ? 'not_passed' : 'invalid_result',
+    message: error.message,
+  };
 }
 
 function isSigned(envelope: string, key: VerificationKey): boolean {

@@ -2,6 +2,7 @@
 
 import { fetchTrusting } from '#trust';
 import { awaitJob } from './await-job.js';
+import { resultOf } from './await-result.js';
 import { Caller } from './caller.js';
 import { checked } from './check.js';
 import { Operations } from './operations.js';
@@ -24,12 +25,7 @@ const CLIENT_OPTIONS = {
 export class AgwpClient extends Operations {
     /** @internal */
     connection;
-    /**
-     * @param server where it is reached, for example `http://127.0.0.1:8080`
-     * @throws TypeError when the server is no http or https URL, or an option is not known
-     * @throws RangeError when an option is out of its range
-     */
-    constructor(server, options = {}) {
+    constructor(server, options = {}, send) {
         const base = baseOf(server);
         const given = checked(CLIENT_OPTIONS, options);
         if (given.token !== undefined && given.allowInsecureToken !== true && !isSafeAt(new URL(base))) {
@@ -37,7 +33,7 @@ export class AgwpClient extends Operations {
         }
         const trusting = given.caFile === undefined ? undefined : fetchTrusting(given.caFile);
         const bearer = new Bearer(given.token);
-        super(new Caller(new Transport(base, bearer, base.startsWith('https:') ? trusting : undefined), given, given.idempotentEnqueue));
+        super(new Caller(new Transport(base, bearer, base.startsWith('https:') ? trusting : send), given, given.idempotentEnqueue));
         this.connection = { server: base, caFile: given.caFile, bearer };
     }
     /**
@@ -59,6 +55,20 @@ export class AgwpClient extends Operations {
      */
     awaitJob(jobId, options) {
         return awaitJob(this, jobId, options);
+    }
+    /**
+     * Waits as `awaitJob` does, with the same errors, and returns the decoded result of a job that has passed.
+     *
+     * @throws JobNotFinished if the timeout has passed
+     * @throws JobNotPassed if the job failed, is dead or was cancelled
+     * @throws InvalidResult if the job has another type, or its result does not decode
+     * @throws TypeError if the job type declares no result
+     */
+    async awaitResult(type, jobId, options) {
+        if (type?.result === undefined) {
+            throw new TypeError('awaitResult requires a job type from defineJob that declares a result; use awaitJob for any other job');
+        }
+        return resultOf(await this.awaitJob(jobId, options), type.type, type.result);
     }
 }
 function baseOf(server) {

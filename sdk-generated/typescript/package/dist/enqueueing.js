@@ -2,7 +2,7 @@
 
 import { throttledWarning } from './warnings.js';
 /** A server that supports one of these fields returns it in the job. */
-const ECHOED = ['request_id', 'sequence_key', 'start_by', 'delay_seconds'];
+const ECHOED = ['type', 'request_id', 'sequence_key', 'start_by', 'delay_seconds'];
 /** Returns the jobs in the JSON of an operation's request or response, or none if the operation does not enqueue. */
 export function jobsIn(operation, message) {
     if (operation === 'enqueueJobs') {

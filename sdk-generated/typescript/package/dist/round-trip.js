@@ -70,7 +70,7 @@ function unlessPending(decoded) {
     return decoded;
 }
 /** Returns a path and what happens there. Fields that only `received` has are defaults. A value may be secret, so none is named. */
-function difference(sent, received, path) {
+export function difference(sent, received, path) {
     if (sent === received) {
         return undefined;
     }

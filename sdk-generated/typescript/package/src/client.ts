@@ -1,6 +1,7 @@
 import { fetchTrusting } from '#trust';
 import { awaitJob } from './await-job.js';
 import type { AwaitOptions } from './await-job.js';
+import { resultOf } from './await-result.js';
 import type { CallOptions } from './call.js';
 import { Caller } from './caller.js';
 import { checked } from './check.js';
@@ -11,6 +12,7 @@ import { Operations } from './operations.js';
 import { Bearer, isSafeAt } from './token.js';
 import type { Token } from './token.js';
 import { Transport } from './transport.js';
+import type { Fetch } from './trust.js';
 
 /** What a client is made with. */
 export interface ClientOptions {
@@ -65,7 +67,10 @@ export class AgwpClient extends Operations {
    * @throws TypeError when the server is no http or https URL, or an option is not known
    * @throws RangeError when an option is out of its range
    */
-  constructor(server: string | URL, options: ClientOptions = {}) {
+  constructor(server: string | URL, options?: ClientOptions);
+  /** @internal `send` replaces the network. */
+  constructor(server: string | URL, options: ClientOptions, send: Fetch);
+  constructor(server: string | URL, options: ClientOptions = {}, send?: Fetch) {
     const base = baseOf(server);
     const given = checked(CLIENT_OPTIONS, options);
     if (given.token !== undefined && given.allowInsecureToken !== true && !isSafeAt(new URL(base))) {
@@ -73,7 +78,7 @@ export class AgwpClient extends Operations {
     }
     const trusting = given.caFile === undefined ? undefined : fetchTrusting(given.caFile);
     const bearer = new Bearer(given.token);
-    super(new Caller(new Transport(base, bearer, base.startsWith('https:') ? trusting : undefined), given, given.idempotentEnqueue));
+    super(new Caller(new Transport(base, bearer, base.startsWith('https:') ? trusting : send), given, given.idempotentEnqueue));
     this.connection = { server: base, caFile: given.caFile, bearer };
   }
 
@@ -102,6 +107,21 @@ export class AgwpClient extends Operations {
    */
   awaitJob(jobId: string, options: AwaitOptions): Promise<Job> {
     return awaitJob(this, jobId, options);
+  }
+
+  /**
+   * Waits as `awaitJob` does, with the same errors, and returns the decoded result of a job that has passed.
+   *
+   * @throws JobNotFinished if the timeout has passed
+   * @throws JobNotPassed if the job failed, is dead or was cancelled
+   * @throws InvalidResult if the job has another type, or its result does not decode
+   * @throws TypeError if the job type declares no result
+   */
+  async awaitResult<Result>(type: JobType<never, unknown, unknown, Result>, jobId: string, options: AwaitOptions): Promise<Result> {
+    if (type?.result === undefined) {
+      throw new TypeError('awaitResult requires a job type from defineJob that declares a result; use awaitJob for any other job');
+    }
+    return resultOf(await this.awaitJob(jobId, options), type.type, type.result);
   }
 }
 

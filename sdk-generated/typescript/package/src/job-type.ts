@@ -20,15 +20,19 @@ export type Validated<Output> =
       readonly issues: readonly { readonly message: string; readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined }[];
     };
 
-/** The fields of an enqueue request other than its queue and payload. */
-export type JobFields = Omit<EnqueueJobRequest, 'queue' | 'payload'>;
+/** The fields of an enqueue request other than its queue, type and payload. */
+export type JobFields = Omit<EnqueueJobRequest, 'queue' | 'type' | 'payload'>;
 
 /** The argument of {@link defineJob}. */
-export interface JobDefinition<Input, Output = Input> {
+export interface JobDefinition<Input, Output = Input, Returned = unknown, Result = Returned> {
   /** The queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. */
   queue: string;
+  /** The name of the job type, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Named job types can share a queue. */
+  type?: string;
   /** Validates and decodes the payload in the worker. Without a schema, the handler receives the payload unchecked. */
   schema?: PayloadSchema<Input, Output>;
+  /** Declares the result: the handler returns the schema's input, and `awaitResult` returns its output. Without a validator, use `unchecked`. */
+  result?: PayloadSchema<Returned, Result>;
   /** The fields that every job of this type has, unless an enqueue overrides them. */
   defaults?: JobFields;
 }
@@ -45,7 +49,7 @@ export type AsJson<T> = unknown extends T
         : { [Key in keyof T]: AsJson<T[Key]> };
 
 /** The argument of {@link defineJob} with `strict`. A payload type that is not plain JSON, or differs from the handler's, requires a schema. */
-export type StrictJobDefinition<Input, Output = Input> = JobDefinition<Input, Output> & {
+export type StrictJobDefinition<Input, Output = Input, Returned = unknown, Result = Returned> = JobDefinition<Input, Output, Returned, Result> & {
   /**
    * Rejects a payload that a handler would not receive as it was sent, or that the schema rejects. Otherwise, the first payload that would change
    * causes a warning. A `TestJob` that runs the handler of a strict type is strict too.
@@ -53,10 +57,15 @@ export type StrictJobDefinition<Input, Output = Input> = JobDefinition<Input, Ou
   strict: boolean;
 } & ([Input] extends [AsJson<Input> & Output] ? unknown : { schema: PayloadSchema<Input, Output> });
 
-/** A queue with its payload type and default fields. A producer passes an `Input`, and the handler receives an `Output`. */
-export interface JobType<Input, Output = Input> {
+/**
+ * A kind of job, with its queue and default fields. A producer passes an `Input`, and the handler receives an `Output`. The handler returns a
+ * `Returned`, and `awaitResult` returns a `Result`.
+ */
+export interface JobType<Input, Output = Input, Returned = unknown, Result = Returned> {
   readonly queue: string;
+  readonly type?: string | undefined;
   readonly schema: PayloadSchema<unknown, Output> | undefined;
+  readonly result?: PayloadSchema<Returned, Result> | undefined;
   readonly strict?: boolean;
   /**
    * Builds the request for one job, for example for a batch of `enqueueJobs`. An override that is undefined keeps the default.
@@ -67,7 +76,7 @@ export interface JobType<Input, Output = Input> {
 }
 
 /** The result of {@link defineJob}. */
-export interface DefinedJobType<Input, Output = Input> extends JobType<Input, Output> {
+export interface DefinedJobType<Input, Output = Input, Returned = unknown, Result = Returned> extends JobType<Input, Output, Returned, Result> {
   /**
    * Returns the JSON for the `request` column of an outbox row, which `agwp-server relay` enqueues after your transaction commits. The arguments and
    * errors are those of `request`.
@@ -78,25 +87,33 @@ export interface DefinedJobType<Input, Output = Input> extends JobType<Input, Ou
 /**
  * Defines a job type for producers and workers. Specify the payload type with a `schema`, or as in `defineJob<{ name: string }>(...)`.
  *
- * @throws TypeError if the queue or schema is invalid, or a field is unknown
+ * @throws TypeError if the queue, the type or a schema is invalid, or a field is unknown
  */
-export function defineJob<Input extends object = Record<string, unknown>, Output = Input>(
-  definition: (JobDefinition<Input, Output> & { strict?: false }) | StrictJobDefinition<Input, Output>,
-): DefinedJobType<Input, Output> {
-  const given: JobDefinition<Input, Output> & { strict?: boolean } = definition;
+export function defineJob<Input extends object = Record<string, unknown>, Output = Input, Returned = unknown, Result = Returned>(
+  definition: (JobDefinition<Input, Output, Returned, Result> & { strict?: false }) | StrictJobDefinition<Input, Output, Returned, Result>,
+): DefinedJobType<Input, Output, Returned, Result> {
+  const given: JobDefinition<Input, Output, Returned, Result> & { strict?: boolean } = definition;
   const {
     queue,
+    type,
     schema,
+    result,
     defaults = {},
     strict = false,
-  } = checked({ name: 'the definition of a job type', fields: ['queue', 'schema', 'defaults', 'strict'] }, given);
+  } = checked({ name: 'the definition of a job type', fields: ['queue', 'type', 'schema', 'result', 'defaults', 'strict'] }, given);
   if (typeof queue !== 'string' || !/^[A-Za-z0-9._:-]{1,128}$/.test(queue)) {
     throw new TypeError(`queue must be 1..128 characters of A-Z a-z 0-9 . _ : -, got ${queue}`);
   }
-  if (schema !== undefined && typeof schema['~standard']?.validate !== 'function') {
-    throw new TypeError('schema must implement Standard Schema, as the schemas of Zod, Valibot and ArkType do');
+  if (type !== undefined && (typeof type !== 'string' || !/^[A-Za-z0-9._:-]{1,256}$/.test(type))) {
+    throw new TypeError(`type must be 1..256 characters of A-Z a-z 0-9 . _ : -, got ${type}`);
   }
-  const fields = Object.keys(SHAPES.EnqueueJobRequest).filter((field) => field !== 'queue' && field !== 'payload') as (keyof JobFields)[];
+  for (const [field, each] of Object.entries({ schema, result })) {
+    if (each !== undefined && typeof each['~standard']?.validate !== 'function') {
+      throw new TypeError(`${field} must implement Standard Schema, as the schemas of Zod, Valibot and ArkType do`);
+    }
+  }
+  const named = type === undefined ? {} : { type };
+  const fields = Object.keys(SHAPES.EnqueueJobRequest).filter((field) => !['queue', 'type', 'payload'].includes(field)) as (keyof JobFields)[];
   const base = checked({ name: `the defaults of ${queue}`, fields }, defaults);
   const checkRoundTrip = roundTripCheck('payload', queue, schema, strict);
   const request = (payload: Input, overrides: JobFields = {}): EnqueueJobRequest => {
@@ -104,8 +121,8 @@ export function defineJob<Input extends object = Record<string, unknown>, Output
       throw new TypeError(`the payload of ${queue} must be an object`);
     }
     checkRoundTrip(payload);
-    return { ...base, ...checked({ name: `the overrides of ${queue}`, fields }, overrides), queue, payload };
+    return { ...base, ...checked({ name: `the overrides of ${queue}`, fields }, overrides), queue, ...named, payload };
   };
   const outboxJson = (payload: Input, overrides?: JobFields): string => writeJson(EnqueueJobRequestToJSON(request(payload, overrides)));
-  return { queue, schema, strict, request, outboxJson };
+  return { queue, type, schema, result, strict, request, outboxJson };
 }

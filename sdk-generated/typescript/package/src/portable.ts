@@ -1,5 +1,6 @@
 /** `@agwp/sdk/client`: all but the worker, which needs modules of Node.js. */
 export type { AwaitOptions } from './await-job.js';
+export { InvalidResult, JobNotFinished, JobNotPassed, ResultError } from './await-result.js';
 export type { CallOptions, Paged, StoredAttestation } from './call.js';
 export { AgwpClient } from './client.js';
 export type { ClientOptions } from './client.js';
@@ -8,6 +9,7 @@ export { defineJob } from './job-type.js';
 export type { AsJson, DefinedJobType, JobDefinition, JobFields, JobType, PayloadSchema, StrictJobDefinition, Validated } from './job-type.js';
 export { parseJson, writeJson } from './json.js';
 export type { Token } from './token.js';
+export { unchecked } from './typed-result.js';
 export * from './types.js';
 // The name that release 1.5.0 gave it.
 export type { ListLeasesQuery as RepoQuery } from './types.js';

@@ -74,7 +74,7 @@ function unlessPending(decoded: Validated<unknown> | Promise<Validated<unknown>>
 }
 
 /** Returns a path and what happens there. Fields that only `received` has are defaults. A value may be secret, so none is named. */
-function difference(sent: unknown, received: unknown, path: string): string | undefined {
+export function difference(sent: unknown, received: unknown, path: string): string | undefined {
   if (sent === received) {
     return undefined;
   }

@@ -1,4 +1,4 @@
-/** `@agwp/sdk/testing`: claimed jobs without a server, and a real server, for the tests of your handlers and producers. */
+/** `@agwp/sdk/testing`: claimed jobs and a client without a server, and a real server, for the tests of your handlers and producers. */
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
@@ -9,6 +9,7 @@ import { AgwpClient } from './client.js';
 import { settlesWithin } from './pause.js';
 
 export type { TestHistory } from './memory-steps.js';
+export { RecordingClient } from './recording-client.js';
 export { TestJob } from './test-job.js';
 export type { TestRun } from './test-job.js';
 

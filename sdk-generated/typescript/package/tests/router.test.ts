@@ -79,7 +79,7 @@ test('invalid_definitions_are_rejected_immediately', () => {
   assert.throws(() => Plain.request({}, { queue: 'other' }), /no field queue/);
   // @ts-expect-error
   assert.throws(() => Plain.request('text'), /must be an object/);
-  assert.throws(() => new Worker(aClient(), { label: 'w', router: new Router() }), /1..32 handlers/);
+  assert.throws(() => new Worker(aClient(), { label: 'w', router: new Router() }), /handlers for 1..32 queues/);
   // @ts-expect-error
   assert.throws(() => new Worker(aClient(), { label: 'w', router, queues: ['q'] }), /either router, or queues/);
 });

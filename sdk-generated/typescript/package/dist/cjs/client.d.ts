@@ -57,4 +57,13 @@ export declare class AgwpClient extends Operations {
      * @throws AgwpError if the server rejects the request, or is still unreachable when the timeout has passed
      */
     awaitJob(jobId: string, options: AwaitOptions): Promise<Job>;
+    /**
+     * Waits as `awaitJob` does, with the same errors, and returns the decoded result of a job that has passed.
+     *
+     * @throws JobNotFinished if the timeout has passed
+     * @throws JobNotPassed if the job failed, is dead or was cancelled
+     * @throws InvalidResult if the job has another type, or its result does not decode
+     * @throws TypeError if the job type declares no result
+     */
+    awaitResult<Result>(type: JobType<never, unknown, unknown, Result>, jobId: string, options: AwaitOptions): Promise<Result>;
 }

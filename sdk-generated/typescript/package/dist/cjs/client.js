@@ -5,6 +5,7 @@ Object.defineProperty(exports, "__esModule", { value: true });
 exports.AgwpClient = void 0;
 const _trust_1 = require("./trust.js");
 const await_job_js_1 = require("./await-job.js");
+const await_result_js_1 = require("./await-result.js");
 const caller_js_1 = require("./caller.js");
 const check_js_1 = require("./check.js");
 const operations_js_1 = require("./operations.js");
@@ -27,12 +28,7 @@ const CLIENT_OPTIONS = {
 class AgwpClient extends operations_js_1.Operations {
     /** @internal */
     connection;
-    /**
-     * @param server where it is reached, for example `http://127.0.0.1:8080`
-     * @throws TypeError when the server is no http or https URL, or an option is not known
-     * @throws RangeError when an option is out of its range
-     */
-    constructor(server, options = {}) {
+    constructor(server, options = {}, send) {
         const base = baseOf(server);
         const given = (0, check_js_1.checked)(CLIENT_OPTIONS, options);
         if (given.token !== undefined && given.allowInsecureToken !== true && !(0, token_js_1.isSafeAt)(new URL(base))) {
@@ -40,7 +36,7 @@ class AgwpClient extends operations_js_1.Operations {
         }
         const trusting = given.caFile === undefined ? undefined : (0, _trust_1.fetchTrusting)(given.caFile);
         const bearer = new token_js_1.Bearer(given.token);
-        super(new caller_js_1.Caller(new transport_js_1.Transport(base, bearer, base.startsWith('https:') ? trusting : undefined), given, given.idempotentEnqueue));
+        super(new caller_js_1.Caller(new transport_js_1.Transport(base, bearer, base.startsWith('https:') ? trusting : send), given, given.idempotentEnqueue));
         this.connection = { server: base, caFile: given.caFile, bearer };
     }
     /**
@@ -62,6 +58,20 @@ class AgwpClient extends operations_js_1.Operations {
      */
     awaitJob(jobId, options) {
         return (0, await_job_js_1.awaitJob)(this, jobId, options);
+    }
+    /**
+     * Waits as `awaitJob` does, with the same errors, and returns the decoded result of a job that has passed.
+     *
+     * @throws JobNotFinished if the timeout has passed
+     * @throws JobNotPassed if the job failed, is dead or was cancelled
+     * @throws InvalidResult if the job has another type, or its result does not decode
+     * @throws TypeError if the job type declares no result
+     */
+    async awaitResult(type, jobId, options) {
+        if (type?.result === undefined) {
+            throw new TypeError('awaitResult requires a job type from defineJob that declares a result; use awaitJob for any other job');
+        }
+        return (0, await_result_js_1.resultOf)(await this.awaitJob(jobId, options), type.type, type.result);
     }
 }
 exports.AgwpClient = AgwpClient;

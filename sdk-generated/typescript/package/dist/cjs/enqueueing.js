@@ -6,7 +6,7 @@ exports.Enqueueing = void 0;
 exports.jobsIn = jobsIn;
 const warnings_js_1 = require("./warnings.js");
 /** A server that supports one of these fields returns it in the job. */
-const ECHOED = ['request_id', 'sequence_key', 'start_by', 'delay_seconds'];
+const ECHOED = ['type', 'request_id', 'sequence_key', 'start_by', 'delay_seconds'];
 /** Returns the jobs in the JSON of an operation's request or response, or none if the operation does not enqueue. */
 function jobsIn(operation, message) {
     if (operation === 'enqueueJobs') {

@@ -23,14 +23,18 @@ export type Validated<Output> = {
         })[] | undefined;
     }[];
 };
-/** The fields of an enqueue request other than its queue and payload. */
-export type JobFields = Omit<EnqueueJobRequest, 'queue' | 'payload'>;
+/** The fields of an enqueue request other than its queue, type and payload. */
+export type JobFields = Omit<EnqueueJobRequest, 'queue' | 'type' | 'payload'>;
 /** The argument of {@link defineJob}. */
-export interface JobDefinition<Input, Output = Input> {
+export interface JobDefinition<Input, Output = Input, Returned = unknown, Result = Returned> {
     /** The queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. */
     queue: string;
+    /** The name of the job type, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Named job types can share a queue. */
+    type?: string;
     /** Validates and decodes the payload in the worker. Without a schema, the handler receives the payload unchecked. */
     schema?: PayloadSchema<Input, Output>;
+    /** Declares the result: the handler returns the schema's input, and `awaitResult` returns its output. Without a validator, use `unchecked`. */
+    result?: PayloadSchema<Returned, Result>;
     /** The fields that every job of this type has, unless an enqueue overrides them. */
     defaults?: JobFields;
 }
@@ -39,7 +43,7 @@ export type AsJson<T> = unknown extends T ? T : T extends string | number | bool
     [Key in keyof T]: AsJson<T[Key]>;
 };
 /** The argument of {@link defineJob} with `strict`. A payload type that is not plain JSON, or differs from the handler's, requires a schema. */
-export type StrictJobDefinition<Input, Output = Input> = JobDefinition<Input, Output> & {
+export type StrictJobDefinition<Input, Output = Input, Returned = unknown, Result = Returned> = JobDefinition<Input, Output, Returned, Result> & {
     /**
      * Rejects a payload that a handler would not receive as it was sent, or that the schema rejects. Otherwise, the first payload that would change
      * causes a warning. A `TestJob` that runs the handler of a strict type is strict too.
@@ -48,10 +52,15 @@ export type StrictJobDefinition<Input, Output = Input> = JobDefinition<Input, Ou
 } & ([Input] extends [AsJson<Input> & Output] ? unknown : {
     schema: PayloadSchema<Input, Output>;
 });
-/** A queue with its payload type and default fields. A producer passes an `Input`, and the handler receives an `Output`. */
-export interface JobType<Input, Output = Input> {
+/**
+ * A kind of job, with its queue and default fields. A producer passes an `Input`, and the handler receives an `Output`. The handler returns a
+ * `Returned`, and `awaitResult` returns a `Result`.
+ */
+export interface JobType<Input, Output = Input, Returned = unknown, Result = Returned> {
     readonly queue: string;
+    readonly type?: string | undefined;
     readonly schema: PayloadSchema<unknown, Output> | undefined;
+    readonly result?: PayloadSchema<Returned, Result> | undefined;
     readonly strict?: boolean;
     /**
      * Builds the request for one job, for example for a batch of `enqueueJobs`. An override that is undefined keeps the default.
@@ -61,7 +70,7 @@ export interface JobType<Input, Output = Input> {
     readonly request: (payload: Input, overrides?: JobFields) => EnqueueJobRequest;
 }
 /** The result of {@link defineJob}. */
-export interface DefinedJobType<Input, Output = Input> extends JobType<Input, Output> {
+export interface DefinedJobType<Input, Output = Input, Returned = unknown, Result = Returned> extends JobType<Input, Output, Returned, Result> {
     /**
      * Returns the JSON for the `request` column of an outbox row, which `agwp-server relay` enqueues after your transaction commits. The arguments and
      * errors are those of `request`.
@@ -71,8 +80,8 @@ export interface DefinedJobType<Input, Output = Input> extends JobType<Input, Ou
 /**
  * Defines a job type for producers and workers. Specify the payload type with a `schema`, or as in `defineJob<{ name: string }>(...)`.
  *
- * @throws TypeError if the queue or schema is invalid, or a field is unknown
+ * @throws TypeError if the queue, the type or a schema is invalid, or a field is unknown
  */
-export declare function defineJob<Input extends object = Record<string, unknown>, Output = Input>(definition: (JobDefinition<Input, Output> & {
+export declare function defineJob<Input extends object = Record<string, unknown>, Output = Input, Returned = unknown, Result = Returned>(definition: (JobDefinition<Input, Output, Returned, Result> & {
     strict?: false;
-}) | StrictJobDefinition<Input, Output>): DefinedJobType<Input, Output>;
+}) | StrictJobDefinition<Input, Output, Returned, Result>): DefinedJobType<Input, Output, Returned, Result>;

@@ -11,18 +11,24 @@ const shapes_js_1 = require("./shapes.js");
 /**
  * Defines a job type for producers and workers. Specify the payload type with a `schema`, or as in `defineJob<{ name: string }>(...)`.
  *
- * @throws TypeError if the queue or schema is invalid, or a field is unknown
+ * @throws TypeError if the queue, the type or a schema is invalid, or a field is unknown
  */
 function defineJob(definition) {
     const given = definition;
-    const { queue, schema, defaults = {}, strict = false, } = (0, check_js_1.checked)({ name: 'the definition of a job type', fields: ['queue', 'schema', 'defaults', 'strict'] }, given);
+    const { queue, type, schema, result, defaults = {}, strict = false, } = (0, check_js_1.checked)({ name: 'the definition of a job type', fields: ['queue', 'type', 'schema', 'result', 'defaults', 'strict'] }, given);
     if (typeof queue !== 'string' || !/^[A-Za-z0-9._:-]{1,128}$/.test(queue)) {
         throw new TypeError(`queue must be 1..128 characters of A-Z a-z 0-9 . _ : -, got ${queue}`);
     }
-    if (schema !== undefined && typeof schema['~standard']?.validate !== 'function') {
-        throw new TypeError('schema must implement Standard Schema, as the schemas of Zod, Valibot and ArkType do');
+    if (type !== undefined && (typeof type !== 'string' || !/^[A-Za-z0-9._:-]{1,256}$/.test(type))) {
+        throw new TypeError(`type must be 1..256 characters of A-Z a-z 0-9 . _ : -, got ${type}`);
     }
-    const fields = Object.keys(shapes_js_1.SHAPES.EnqueueJobRequest).filter((field) => field !== 'queue' && field !== 'payload');
+    for (const [field, each] of Object.entries({ schema, result })) {
+        if (each !== undefined && typeof each['~standard']?.validate !== 'function') {
+            throw new TypeError(`${field} must implement Standard Schema, as the schemas of Zod, Valibot and ArkType do`);
+        }
+    }
+    const named = type === undefined ? {} : { type };
+    const fields = Object.keys(shapes_js_1.SHAPES.EnqueueJobRequest).filter((field) => !['queue', 'type', 'payload'].includes(field));
     const base = (0, check_js_1.checked)({ name: `the defaults of ${queue}`, fields }, defaults);
     const checkRoundTrip = (0, round_trip_js_1.roundTripCheck)('payload', queue, schema, strict);
     const request = (payload, overrides = {}) => {
@@ -30,8 +36,8 @@ function defineJob(definition) {
             throw new TypeError(`the payload of ${queue} must be an object`);
         }
         checkRoundTrip(payload);
-        return { ...base, ...(0, check_js_1.checked)({ name: `the overrides of ${queue}`, fields }, overrides), queue, payload };
+        return { ...base, ...(0, check_js_1.checked)({ name: `the overrides of ${queue}`, fields }, overrides), queue, ...named, payload };
     };
     const outboxJson = (payload, overrides) => (0, json_js_1.writeJson)((0, EnqueueJobRequest_js_1.EnqueueJobRequestToJSON)(request(payload, overrides)));
-    return { queue, schema, strict, request, outboxJson };
+    return { queue, type, schema, result, strict, request, outboxJson };
 }

@@ -16,7 +16,12 @@ var __exportStar = (this && this.__exportStar) || function(m, exports) {
     for (var p in m) if (p !== "default" && !Object.prototype.hasOwnProperty.call(exports, p)) __createBinding(exports, m, p);
 };
 Object.defineProperty(exports, "__esModule", { value: true });
-exports.writeJson = exports.parseJson = exports.defineJob = exports.NoAnswer = exports.LostClaim = exports.AgwpError = exports.AccessRefused = exports.AgwpClient = void 0;
+exports.unchecked = exports.writeJson = exports.parseJson = exports.defineJob = exports.NoAnswer = exports.LostClaim = exports.AgwpError = exports.AccessRefused = exports.AgwpClient = exports.ResultError = exports.JobNotPassed = exports.JobNotFinished = exports.InvalidResult = void 0;
+var await_result_js_1 = require("./await-result.js");
+Object.defineProperty(exports, "InvalidResult", { enumerable: true, get: function () { return await_result_js_1.InvalidResult; } });
+Object.defineProperty(exports, "JobNotFinished", { enumerable: true, get: function () { return await_result_js_1.JobNotFinished; } });
+Object.defineProperty(exports, "JobNotPassed", { enumerable: true, get: function () { return await_result_js_1.JobNotPassed; } });
+Object.defineProperty(exports, "ResultError", { enumerable: true, get: function () { return await_result_js_1.ResultError; } });
 var client_js_1 = require("./client.js");
 Object.defineProperty(exports, "AgwpClient", { enumerable: true, get: function () { return client_js_1.AgwpClient; } });
 var errors_js_1 = require("./errors.js");
@@ -29,4 +34,6 @@ Object.defineProperty(exports, "defineJob", { enumerable: true, get: function ()
 var json_js_1 = require("./json.js");
 Object.defineProperty(exports, "parseJson", { enumerable: true, get: function () { return json_js_1.parseJson; } });
 Object.defineProperty(exports, "writeJson", { enumerable: true, get: function () { return json_js_1.writeJson; } });
+var typed_result_js_1 = require("./typed-result.js");
+Object.defineProperty(exports, "unchecked", { enumerable: true, get: function () { return typed_result_js_1.unchecked; } });
 __exportStar(require("./types.js"), exports);

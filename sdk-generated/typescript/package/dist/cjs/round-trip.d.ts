@@ -9,4 +9,6 @@ type Schema = PayloadSchema<unknown, unknown> | undefined;
 export declare function roundTripCheck(field: string, queue: string, schema: Schema, strict: boolean): (sent: unknown) => void;
 /** Returns how the value would change on its way through JSON and the schema, or undefined if it would not. */
 export declare function strictProblem(field: string, schema: Schema, sent: unknown): string | undefined;
+/** Returns a path and what happens there. Fields that only `received` has are defaults. A value may be secret, so none is named. */
+export declare function difference(sent: unknown, received: unknown, path: string): string | undefined;
 export {};

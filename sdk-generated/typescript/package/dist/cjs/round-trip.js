@@ -4,6 +4,7 @@
 Object.defineProperty(exports, "__esModule", { value: true });
 exports.roundTripCheck = roundTripCheck;
 exports.strictProblem = strictProblem;
+exports.difference = difference;
 const decode_js_1 = require("./decode.js");
 const json_js_1 = require("./json.js");
 const warnings_js_1 = require("./warnings.js");

@@ -2,6 +2,7 @@
 
 import { AgwpClient } from './client.js';
 export type { TestHistory } from './memory-steps.js';
+export { RecordingClient } from './recording-client.js';
 export { TestJob } from './test-job.js';
 export type { TestRun } from './test-job.js';
 /**

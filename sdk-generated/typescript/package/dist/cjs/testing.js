@@ -5,8 +5,8 @@ var __importDefault = (this && this.__importDefault) || function (mod) {
     return (mod && mod.__esModule) ? mod : { "default": mod };
 };
 Object.defineProperty(exports, "__esModule", { value: true });
-exports.TestServer = exports.TestJob = void 0;
-/** `@agwp/sdk/testing`: claimed jobs without a server, and a real server, for the tests of your handlers and producers. */
+exports.TestServer = exports.TestJob = exports.RecordingClient = void 0;
+/** `@agwp/sdk/testing`: claimed jobs and a client without a server, and a real server, for the tests of your handlers and producers. */
 const node_child_process_1 = require("node:child_process");
 const node_fs_1 = require("node:fs");
 const node_os_1 = require("node:os");
@@ -14,6 +14,8 @@ const node_path_1 = require("node:path");
 const node_process_1 = __importDefault(require("node:process"));
 const client_js_1 = require("./client.js");
 const pause_js_1 = require("./pause.js");
+var recording_client_js_1 = require("./recording-client.js");
+Object.defineProperty(exports, "RecordingClient", { enumerable: true, get: function () { return recording_client_js_1.RecordingClient; } });
 var test_job_js_1 = require("./test-job.js");
 Object.defineProperty(exports, "TestJob", { enumerable: true, get: function () { return test_job_js_1.TestJob; } });
 const SERVES = /^agwp-server .* serves (https?:\/\/\S+)\r?\n/m;

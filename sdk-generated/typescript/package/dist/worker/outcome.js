@@ -5,6 +5,7 @@ import { Buffer } from 'node:buffer';
 import { types } from 'node:util';
 import { integer } from '../check.js';
 import { parseJson, writeJson } from '../json.js';
+import { encodeResult } from '../typed-result.js';
 /** The longest summary or message the contract takes, in characters. */
 export const TEXT_CHARS_MAX = 4096;
 const POSTPONE_SECONDS_MAX = 2_592_000;
@@ -23,6 +24,15 @@ export class Outcome {
     /** The validation ran to its end and found nothing wrong. @param summary for people, at most 4096 characters */
     static passed(summary) {
         return new _a({ outcome: 'passed', summary });
+    }
+    /**
+     * A passed outcome whose result is stored as if a typed handler had returned the value. Use it to add a summary or an attestation.
+     *
+     * @throws TypeError if JSON cannot represent the value
+     */
+    static passedWith(result, summary) {
+        const encoded = encodeResult(result);
+        return encoded === undefined ? _a.passed(summary) : _a.passed(summary).withResult(encoded);
     }
     /** The validation ran to its end and found something wrong. @param summary for people, at most 4096 characters */
     static failed(summary) {

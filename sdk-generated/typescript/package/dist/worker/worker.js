@@ -535,7 +535,7 @@ function withoutRouter({ router, ...options }) {
         return options;
     }
     if (!(router instanceof Router) || router.queues.length < 1 || router.queues.length > QUEUES_MAX) {
-        throw new TypeError(`router must be a Router with 1..${QUEUES_MAX} handlers`);
+        throw new TypeError(`router must be a Router with handlers for 1..${QUEUES_MAX} queues`);
     }
     if (options.queues !== undefined || options.handler !== undefined) {
         throw new TypeError('specify either router, or queues and handler');

@@ -12,14 +12,14 @@ export const STATEMENT_MEDIA_TYPE = 'application/vnd.in-toto+json';
  * The payload digest is of `job.payload`, with the exact decimals that the server sent, so do not modify that object.
  *
  * @param outcome the outcome that the handler will report
- * @param extra additional fields of the predicate
+ * @param extra additional fields of the predicate, whose values are written as a result is
  * @throws TypeError if the job has neither `subject` nor `subjectDigest`, or `extra` has a field that this function sets
  */
 export function jobStatement(job: ClaimedJob, outcome: 'passed' | 'failed', extra: Record<string, unknown> = {}): Uint8Array {
   if (outcome !== 'passed' && outcome !== 'failed') {
     throw new TypeError(`outcome must be passed or failed, got ${outcome}`);
   }
-  const { queue, name, subject, subjectDigest, claimedBy = '' } = job.job;
+  const { queue, type, name, subject, subjectDigest, claimedBy = '' } = job.job;
   const subjects = [...new Set([subject, subjectDigest])].filter((each) => each !== undefined).map((each) => each.split(':'));
   if (subjects.length === 0) {
     throw new TypeError(`job ${job.id} has nothing to attest: enqueue it with a subject or subjectDigest`);
@@ -29,6 +29,7 @@ export function jobStatement(job: ClaimedJob, outcome: 'passed' | 'failed', extr
   const predicate = {
     job_id: job.id,
     queue,
+    ...(type === undefined ? {} : { job_type: type }),
     check: name,
     fencing_token: job.fencingToken,
     principal: claimedBy.slice(0, bar),

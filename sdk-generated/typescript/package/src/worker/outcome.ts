@@ -4,6 +4,7 @@ import { integer } from '../check.js';
 import { parseJson, writeJson } from '../json.js';
 import type { CompleteJobRequest } from '../models/CompleteJobRequest.js';
 import type { FailJobRequest } from '../models/FailJobRequest.js';
+import { encodeResult } from '../typed-result.js';
 
 /** The longest summary or message the contract takes, in characters. */
 export const TEXT_CHARS_MAX = 4096;
@@ -12,6 +13,9 @@ const POSTPONE_SECONDS_MAX = 2_592_000;
 
 export type Completion = Omit<CompleteJobRequest, 'worker' | 'fencingToken'>;
 export type Failure = Omit<FailJobRequest, 'worker' | 'fencingToken'>;
+
+/** An outcome that the handler of a job type with this result may return. `~result` exists only for the compiler. */
+export type TypedOutcome<Returned> = Outcome & { readonly '~result'?: [Returned] };
 
 /**
  * How an attempt ended: with a verdict (`passed`, `failed`), which completes the job, or without one (`retry`, `dead`), which fails the
@@ -32,6 +36,16 @@ export class Outcome {
   /** The validation ran to its end and found nothing wrong. @param summary for people, at most 4096 characters */
   static passed(summary?: string): Outcome {
     return new Outcome({ outcome: 'passed', summary });
+  }
+
+  /**
+   * A passed outcome whose result is stored as if a typed handler had returned the value. Use it to add a summary or an attestation.
+   *
+   * @throws TypeError if JSON cannot represent the value
+   */
+  static passedWith<Returned>(result: Returned, summary?: string): TypedOutcome<Returned> {
+    const encoded = encodeResult(result);
+    return encoded === undefined ? Outcome.passed(summary) : Outcome.passed(summary).withResult(encoded);
   }
 
   /** The validation ran to its end and found something wrong. @param summary for people, at most 4096 characters */
@@ -72,11 +86,11 @@ export class Outcome {
    * @param body 1 byte to 1 MiB; stored byte for byte
    * @throws TypeError when there is no verdict to attest, or the body is not bytes
    */
-  withAttestation(mediaType: string, body: Uint8Array): Outcome {
+  withAttestation(mediaType: string, body: Uint8Array): this {
     if (!types.isUint8Array(body)) {
       throw new TypeError('the body of an attestation must be a Uint8Array');
     }
-    return this.#with({ attestation: { mediaType, body: Buffer.from(body).toString('base64') } });
+    return this.#with({ attestation: { mediaType, body: Buffer.from(body).toString('base64') } }) as this;
   }
 
   /** The same outcome with what was found, for programs: at most 256 KiB as JSON. @throws TypeError when there is no verdict */
@@ -85,8 +99,8 @@ export class Outcome {
   }
 
   /** The same outcome with where the log is, an http or https URL. @throws TypeError when there is no verdict */
-  withLogUrl(logUrl: string): Outcome {
-    return this.#with({ logUrl });
+  withLogUrl(logUrl: string): this {
+    return this.#with({ logUrl }) as this;
   }
 
   /** `passed`, `failed`, or `none` without a verdict. */

@@ -1,15 +1,24 @@
 import { decode, describeIssues } from '../decode.js';
 import type { JobType } from '../job-type.js';
-import { parseJson, writeJson } from '../json.js';
+import { resultProblem } from '../typed-result.js';
+import { throttledWarning } from '../warnings.js';
 import { clipped, isOutcome, Outcome } from './outcome.js';
+import type { TypedOutcome } from './outcome.js';
 import type { ClaimedJob } from './worker.js';
+
+const UNKNOWN_TYPE_DELAY_SECONDS_MAX = 300;
+
+/** What a handler may return: anything, unless its job type declares a result. */
+export type HandlerReturn<Returned> = unknown extends Returned
+  ? unknown
+  : Returned | TypedOutcome<Returned> | PromiseLike<Returned | TypedOutcome<Returned>>;
 
 /**
  * Handles a job of one type, and may be async. Return an `Outcome`, or any other value to pass the job: an object becomes the result, and
  * another value the result `{ value }`. Throw {@link JobFailed} for a failed outcome. Any other error is retried. A returned error
  * counts as thrown.
  */
-export type TypedHandler<Payload> = (payload: Payload, job: ClaimedJob) => unknown;
+export type TypedHandler<Payload, Returned = unknown> = (payload: Payload, job: ClaimedJob) => HandlerReturn<Returned>;
 
 /** Wraps the handlers of a router. `next` runs the inner middleware, decodes the payload and calls the handler. */
 export type Middleware = (job: ClaimedJob, next: () => Promise<Outcome>) => Outcome | Promise<Outcome>;
@@ -36,24 +45,31 @@ export const STRICT_JOBS = new WeakSet<ClaimedJob>();
 
 type Route = (job: ClaimedJob) => Promise<Outcome>;
 
-/** Routes jobs to typed handlers by queue. Pass it to a `Worker` as `router`; the worker ignores later changes. */
+/** Routes jobs to typed handlers by queue and type. Pass it to a `Worker` as `router`; the worker ignores later changes. */
 export class Router {
   readonly #routes = new Map<string, Route>();
+  readonly #queues = new Set<string>();
   readonly #middleware: Middleware[] = [];
+  readonly #warn = throttledWarning();
 
   /**
    * Registers the handler of a job type. A payload that the type's schema rejects makes the job dead, with the reason `invalid_payload`.
    *
-   * @throws TypeError if the queue already has a handler
+   * @throws TypeError if the queue already has a handler for this type
    */
-  handle<Payload>(type: JobType<never, Payload>, handler: TypedHandler<Payload>): this {
+  handle<Payload, Returned = unknown>(
+    type: JobType<never, Payload, Returned, unknown>,
+    // The inner index keeps the handler from widening Returned, like NoInfer of TypeScript 5.4. The outer one preserves returned literals.
+    handler: [TypedHandler<Payload, [Returned][Returned extends unknown ? 0 : never]>][Returned extends unknown ? 0 : never],
+  ): this {
     if (typeof type?.request !== 'function' || typeof handler !== 'function') {
       throw new TypeError('handle requires a job type from defineJob and a function');
     }
-    if (this.#routes.has(type.queue)) {
-      throw new TypeError(`the queue ${type.queue} already has a handler`);
+    if (this.#routes.has(keyOf(type))) {
+      throw new TypeError(`the queue ${type.queue} already has a handler${type.type === undefined ? '' : ` for the type ${type.type}`}`);
     }
-    this.#routes.set(type.queue, (job) => decodeAndHandle(job, type, handler));
+    this.#queues.add(type.queue);
+    this.#routes.set(keyOf(type), (job) => decodeAndHandle(job, type, handler as TypedHandler<Payload>));
     return this;
   }
 
@@ -68,24 +84,33 @@ export class Router {
 
   /** The queues that have a handler. */
   get queues(): string[] {
-    return [...this.#routes.keys()];
+    return [...this.#queues];
   }
 
-  /** The current handlers and middleware as one untyped handler. It rejects a job of any other queue. */
+  /** The current handlers and middleware as one untyped handler. Without a handler, it postpones a job that has a type, and rejects others. */
   get handler(): (job: ClaimedJob) => Promise<Outcome> {
     const routes = new Map(this.#routes);
-    const dispatch: Route = (job) => {
-      const route = routes.get(job.job.queue);
-      if (route === undefined) {
-        throw new Error(`the queue ${job.job.queue} has no handler`);
-      }
-      return route(job);
-    };
+    const dispatch = (job: ClaimedJob) => routes.get(keyOf(job.job))?.(job) ?? this.#unrouted(job);
     return this.#middleware.reduceRight<Route>(
       (next, middleware, index) => catchingFailed(wrap(middleware, index + 1, next)),
       catchingFailed(dispatch),
     );
   }
+
+  #unrouted(job: ClaimedJob): Outcome {
+    const { queue, type } = job.job;
+    if (type === undefined) {
+      throw new Error(`the queue ${queue} has no handler`);
+    }
+    const delaySeconds = Math.min(Number(job.attempts), UNKNOWN_TYPE_DELAY_SECONDS_MAX);
+    job.log.write(`This worker has no handler for the type ${type}, so it postponed the job by ${delaySeconds} s.\n`);
+    this.#warn(`the queue ${queue} has no handler for the type ${type}, so this worker postpones those jobs`);
+    return Outcome.postpone(delaySeconds);
+  }
+}
+
+function keyOf({ queue, type }: { queue: string; type?: string | undefined }): string {
+  return `${queue} ${type ?? ''}`;
 }
 
 function wrap(middleware: Middleware, position: number, next: Route): Route {
@@ -118,7 +143,12 @@ async function decodeAndHandle<Payload>(job: ClaimedJob, type: JobType<never, Pa
     return Outcome.dead('invalid_payload', clipped(describeIssues('payload', decoded.issues)));
   }
   const returned = await handler(decoded.value, job);
-  return isOutcome(returned) ? returned : passedWith(returned);
+  const outcome = isOutcome(returned) ? returned : passedWith(returned);
+  const problem = type.result !== undefined && outcome.verdict === 'passed' ? await resultProblem(type.result, outcome.result) : undefined;
+  if (problem !== undefined) {
+    throw new TypeError(`the result for queue ${type.queue} would not arrive as sent: ${problem}`);
+  }
+  return outcome;
 }
 
 function passedWith(returned: unknown): Outcome {
@@ -130,10 +160,5 @@ function passedWith(returned: unknown): Outcome {
   if (tag.endsWith('Generator]')) {
     throw new TypeError('the handler returned a generator; it must finish its work and return the result');
   }
-  // The JSON form decides: a Date, for example, is a string.
-  const { result } = parseJson(writeJson({ result: returned })) as { result?: unknown };
-  if (result === undefined || result === null) {
-    return Outcome.passed();
-  }
-  return Outcome.passed().withResult(typeof result === 'object' && !Array.isArray(result) ? { ...result } : { value: result });
+  return Outcome.passedWith(returned);
 }

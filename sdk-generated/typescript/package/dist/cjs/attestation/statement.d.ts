@@ -9,7 +9,7 @@ export declare const STATEMENT_MEDIA_TYPE = "application/vnd.in-toto+json";
  * The payload digest is of `job.payload`, with the exact decimals that the server sent, so do not modify that object.
  *
  * @param outcome the outcome that the handler will report
- * @param extra additional fields of the predicate
+ * @param extra additional fields of the predicate, whose values are written as a result is
  * @throws TypeError if the job has neither `subject` nor `subjectDigest`, or `extra` has a field that this function sets
  */
 export declare function jobStatement(job: ClaimedJob, outcome: 'passed' | 'failed', extra?: Record<string, unknown>): Uint8Array;

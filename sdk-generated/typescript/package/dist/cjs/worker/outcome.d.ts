@@ -6,6 +6,10 @@ import type { FailJobRequest } from '../models/FailJobRequest.js';
 export declare const TEXT_CHARS_MAX = 4096;
 export type Completion = Omit<CompleteJobRequest, 'worker' | 'fencingToken'>;
 export type Failure = Omit<FailJobRequest, 'worker' | 'fencingToken'>;
+/** An outcome that the handler of a job type with this result may return. `~result` exists only for the compiler. */
+export type TypedOutcome<Returned> = Outcome & {
+    readonly '~result'?: [Returned];
+};
 /**
  * How an attempt ended: with a verdict (`passed`, `failed`), which completes the job, or without one (`retry`, `dead`), which fails the
  * attempt. `postpone` releases the job instead. Two that report the same are deeply equal.
@@ -17,6 +21,12 @@ export declare class Outcome {
     private constructor();
     /** The validation ran to its end and found nothing wrong. @param summary for people, at most 4096 characters */
     static passed(summary?: string): Outcome;
+    /**
+     * A passed outcome whose result is stored as if a typed handler had returned the value. Use it to add a summary or an attestation.
+     *
+     * @throws TypeError if JSON cannot represent the value
+     */
+    static passedWith<Returned>(result: Returned, summary?: string): TypedOutcome<Returned>;
     /** The validation ran to its end and found something wrong. @param summary for people, at most 4096 characters */
     static failed(summary?: string): Outcome;
     /**
@@ -43,13 +53,13 @@ export declare class Outcome {
      * @param body 1 byte to 1 MiB; stored byte for byte
      * @throws TypeError when there is no verdict to attest, or the body is not bytes
      */
-    withAttestation(mediaType: string, body: Uint8Array): Outcome;
+    withAttestation(mediaType: string, body: Uint8Array): this;
     /** The same outcome with what was found, for programs: at most 256 KiB as JSON. @throws TypeError when there is no verdict */
     withResult(result: {
         [key: string]: unknown;
     }): Outcome;
     /** The same outcome with where the log is, an http or https URL. @throws TypeError when there is no verdict */
-    withLogUrl(logUrl: string): Outcome;
+    withLogUrl(logUrl: string): this;
     /** `passed`, `failed`, or `none` without a verdict. */
     get verdict(): 'passed' | 'failed' | 'none';
     /** What is said of it, for people; undefined when nothing is. */

@@ -13,6 +13,7 @@ const node_buffer_1 = require("node:buffer");
 const node_util_1 = require("node:util");
 const check_js_1 = require("../check.js");
 const json_js_1 = require("../json.js");
+const typed_result_js_1 = require("../typed-result.js");
 /** The longest summary or message the contract takes, in characters. */
 exports.TEXT_CHARS_MAX = 4096;
 const POSTPONE_SECONDS_MAX = 2_592_000;
@@ -31,6 +32,15 @@ class Outcome {
     /** The validation ran to its end and found nothing wrong. @param summary for people, at most 4096 characters */
     static passed(summary) {
         return new _a({ outcome: 'passed', summary });
+    }
+    /**
+     * A passed outcome whose result is stored as if a typed handler had returned the value. Use it to add a summary or an attestation.
+     *
+     * @throws TypeError if JSON cannot represent the value
+     */
+    static passedWith(result, summary) {
+        const encoded = (0, typed_result_js_1.encodeResult)(result);
+        return encoded === undefined ? _a.passed(summary) : _a.passed(summary).withResult(encoded);
     }
     /** The validation ran to its end and found something wrong. @param summary for people, at most 4096 characters */
     static failed(summary) {

@@ -2,13 +2,16 @@
 
 import type { JobType } from '../job-type.js';
 import { Outcome } from './outcome.js';
+import type { TypedOutcome } from './outcome.js';
 import type { ClaimedJob } from './worker.js';
+/** What a handler may return: anything, unless its job type declares a result. */
+export type HandlerReturn<Returned> = unknown extends Returned ? unknown : Returned | TypedOutcome<Returned> | PromiseLike<Returned | TypedOutcome<Returned>>;
 /**
  * Handles a job of one type, and may be async. Return an `Outcome`, or any other value to pass the job: an object becomes the result, and
  * another value the result `{ value }`. Throw {@link JobFailed} for a failed outcome. Any other error is retried. A returned error
  * counts as thrown.
  */
-export type TypedHandler<Payload> = (payload: Payload, job: ClaimedJob) => unknown;
+export type TypedHandler<Payload, Returned = unknown> = (payload: Payload, job: ClaimedJob) => HandlerReturn<Returned>;
 /** Wraps the handlers of a router. `next` runs the inner middleware, decodes the payload and calls the handler. */
 export type Middleware = (job: ClaimedJob, next: () => Promise<Outcome>) => Outcome | Promise<Outcome>;
 /** Thrown by a typed handler or middleware to finish the job with the outcome `failed`, which is not retried. */
@@ -24,19 +27,19 @@ export declare class JobFailed extends Error {
         cause?: unknown;
     });
 }
-/** Routes jobs to typed handlers by queue. Pass it to a `Worker` as `router`; the worker ignores later changes. */
+/** Routes jobs to typed handlers by queue and type. Pass it to a `Worker` as `router`; the worker ignores later changes. */
 export declare class Router {
     #private;
     /**
      * Registers the handler of a job type. A payload that the type's schema rejects makes the job dead, with the reason `invalid_payload`.
      *
-     * @throws TypeError if the queue already has a handler
+     * @throws TypeError if the queue already has a handler for this type
      */
-    handle<Payload>(type: JobType<never, Payload>, handler: TypedHandler<Payload>): this;
+    handle<Payload, Returned = unknown>(type: JobType<never, Payload, Returned, unknown>, handler: [TypedHandler<Payload, [Returned][Returned extends unknown ? 0 : never]>][Returned extends unknown ? 0 : never]): this;
     /** Adds middleware around every handler. The first middleware is the outermost. */
     use(middleware: Middleware): this;
     /** The queues that have a handler. */
     get queues(): string[];
-    /** The current handlers and middleware as one untyped handler. It rejects a job of any other queue. */
+    /** The current handlers and middleware as one untyped handler. Without a handler, it postpones a job that has a type, and rejects others. */
     get handler(): (job: ClaimedJob) => Promise<Outcome>;
 }

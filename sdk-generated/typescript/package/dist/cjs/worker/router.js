@@ -4,8 +4,10 @@
 Object.defineProperty(exports, "__esModule", { value: true });
 exports.Router = exports.STRICT_JOBS = exports.JobFailed = void 0;
 const decode_js_1 = require("../decode.js");
-const json_js_1 = require("../json.js");
+const typed_result_js_1 = require("../typed-result.js");
+const warnings_js_1 = require("../warnings.js");
 const outcome_js_1 = require("./outcome.js");
+const UNKNOWN_TYPE_DELAY_SECONDS_MAX = 300;
 /** Thrown by a typed handler or middleware to finish the job with the outcome `failed`, which is not retried. */
 class JobFailed extends Error {
     /** The outcome that the worker reports. */
@@ -24,23 +26,28 @@ class JobFailed extends Error {
 exports.JobFailed = JobFailed;
 /** @internal The jobs that a router has passed to the handler of a strict job type. */
 exports.STRICT_JOBS = new WeakSet();
-/** Routes jobs to typed handlers by queue. Pass it to a `Worker` as `router`; the worker ignores later changes. */
+/** Routes jobs to typed handlers by queue and type. Pass it to a `Worker` as `router`; the worker ignores later changes. */
 class Router {
     #routes = new Map();
+    #queues = new Set();
     #middleware = [];
+    #warn = (0, warnings_js_1.throttledWarning)();
     /**
      * Registers the handler of a job type. A payload that the type's schema rejects makes the job dead, with the reason `invalid_payload`.
      *
-     * @throws TypeError if the queue already has a handler
+     * @throws TypeError if the queue already has a handler for this type
      */
-    handle(type, handler) {
+    handle(type,
+    // The inner index keeps the handler from widening Returned, like NoInfer of TypeScript 5.4. The outer one preserves returned literals.
+    handler) {
         if (typeof type?.request !== 'function' || typeof handler !== 'function') {
             throw new TypeError('handle requires a job type from defineJob and a function');
         }
-        if (this.#routes.has(type.queue)) {
-            throw new TypeError(`the queue ${type.queue} already has a handler`);
+        if (this.#routes.has(keyOf(type))) {
+            throw new TypeError(`the queue ${type.queue} already has a handler${type.type === undefined ? '' : ` for the type ${type.type}`}`);
         }
-        this.#routes.set(type.queue, (job) => decodeAndHandle(job, type, handler));
+        this.#queues.add(type.queue);
+        this.#routes.set(keyOf(type), (job) => decodeAndHandle(job, type, handler));
         return this;
     }
     /** Adds middleware around every handler. The first middleware is the outermost. */
@@ -53,22 +60,29 @@ class Router {
     }
     /** The queues that have a handler. */
     get queues() {
-        return [...this.#routes.keys()];
+        return [...this.#queues];
     }
-    /** The current handlers and middleware as one untyped handler. It rejects a job of any other queue. */
+    /** The current handlers and middleware as one untyped handler. Without a handler, it postpones a job that has a type, and rejects others. */
     get handler() {
         const routes = new Map(this.#routes);
-        const dispatch = (job) => {
-            const route = routes.get(job.job.queue);
-            if (route === undefined) {
-                throw new Error(`the queue ${job.job.queue} has no handler`);
-            }
-            return route(job);
-        };
+        const dispatch = (job) => routes.get(keyOf(job.job))?.(job) ?? this.#unrouted(job);
         return this.#middleware.reduceRight((next, middleware, index) => catchingFailed(wrap(middleware, index + 1, next)), catchingFailed(dispatch));
+    }
+    #unrouted(job) {
+        const { queue, type } = job.job;
+        if (type === undefined) {
+            throw new Error(`the queue ${queue} has no handler`);
+        }
+        const delaySeconds = Math.min(Number(job.attempts), UNKNOWN_TYPE_DELAY_SECONDS_MAX);
+        job.log.write(`This worker has no handler for the type ${type}, so it postponed the job by ${delaySeconds} s.\n`);
+        this.#warn(`the queue ${queue} has no handler for the type ${type}, so this worker postpones those jobs`);
+        return outcome_js_1.Outcome.postpone(delaySeconds);
     }
 }
 exports.Router = Router;
+function keyOf({ queue, type }) {
+    return `${queue} ${type ?? ''}`;
+}
 function wrap(middleware, position, next) {
     const name = `middleware ${position} (${middleware.name || 'anonymous'})`;
     return async (job) => (await middleware(job, () => next(job))) ?? outcome_js_1.Outcome.retry('no_outcome', `${name} returned no outcome; return that of the next handler`);
@@ -97,7 +111,12 @@ async function decodeAndHandle(job, type, handler) {
         return outcome_js_1.Outcome.dead('invalid_payload', (0, outcome_js_1.clipped)((0, decode_js_1.describeIssues)('payload', decoded.issues)));
     }
     const returned = await handler(decoded.value, job);
-    return (0, outcome_js_1.isOutcome)(returned) ? returned : passedWith(returned);
+    const outcome = (0, outcome_js_1.isOutcome)(returned) ? returned : passedWith(returned);
+    const problem = type.result !== undefined && outcome.verdict === 'passed' ? await (0, typed_result_js_1.resultProblem)(type.result, outcome.result) : undefined;
+    if (problem !== undefined) {
+        throw new TypeError(`the result for queue ${type.queue} would not arrive as sent: ${problem}`);
+    }
+    return outcome;
 }
 function passedWith(returned) {
     // In JSON, errors and generators are objects, so the job would pass.
@@ -108,10 +127,5 @@ function passedWith(returned) {
     if (tag.endsWith('Generator]')) {
         throw new TypeError('the handler returned a generator; it must finish its work and return the result');
     }
-    // The JSON form decides: a Date, for example, is a string.
-    const { result } = (0, json_js_1.parseJson)((0, json_js_1.writeJson)({ result: returned }));
-    if (result === undefined || result === null) {
-        return outcome_js_1.Outcome.passed();
-    }
-    return outcome_js_1.Outcome.passed().withResult(typeof result === 'object' && !Array.isArray(result) ? { ...result } : { value: result });
+    return outcome_js_1.Outcome.passedWith(returned);
 }
