@@ -5,9 +5,9 @@ const jobId = process.argv[2];
 // tag::errors
 try {
   console.log((await client.getJob(jobId)).state);
-} catch (failed) {
-  if (failed instanceof NoAnswer) console.log('ask again later:', failed.message);
-  else if (failed instanceof AgwpError && failed.code === 'not_found') console.log('no such job');
-  else throw failed;
+} catch (error) {
+  if (error instanceof NoAnswer) console.log('retry later:', error.message);
+  else if (error instanceof AgwpError && error.code === 'not_found') console.log('no such job');
+  else throw error;
 }
 // end::errors

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { Outcome, Worker } from '@agwp/sdk';
 import { TestServer } from '@agwp/sdk/testing';
 
-/** @type {import('@agwp/sdk').JobHandler} Yours, imported from where it lives. */
+/** @type {import('@agwp/sdk').JobHandler} Import this from your application. */
 const greet = (job) => Outcome.passed(`Hello, ${job.payload.name}`);
 
 test('a name is greeted', async (t) => {

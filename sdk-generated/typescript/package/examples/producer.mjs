@@ -9,9 +9,9 @@ try {
     uniqueKey: 'validate:package.json',
   });
   console.log(job.jobId, job.state);
-} catch (refused) {
-  if (!(refused instanceof AgwpError)) throw refused;
-  console.error(refused.code, refused.message, refused.fieldErrors);
+} catch (error) {
+  if (!(error instanceof AgwpError)) throw error;
+  console.error(error.code, error.message, error.fieldErrors);
   process.exitCode = 1;
 }
 // end::producer

@@ -1,17 +1,17 @@
 // tag::quickstart
-import { AgwpClient, defineJob, Outcome, Router, Worker } from '@agwp/sdk';
+import { AgwpClient, defineJob, Router, unchecked, Worker } from '@agwp/sdk';
 
-/** @type {import('@agwp/sdk').JobType<{ name: string }>} */
-const Greet = defineJob({ queue: 'greetings', strict: true, defaults: { maxAttempts: 3 } });
+/** @type {import('@agwp/sdk').JobType<{ name: string }, { name: string }, string>} */
+const Greet = defineJob({ queue: 'greetings', type: 'greet', result: unchecked(), strict: true });
 
 const client = new AgwpClient(process.env.AGWP_SERVER ?? 'http://127.0.0.1:8080');
 const { jobId } = await client.enqueue(Greet, { name: 'Ada' });
 
-const router = new Router().handle(Greet, ({ name }) => Outcome.passed(`Hello, ${name}`));
+const router = new Router().handle(Greet, ({ name }) => `Hello, ${name}`);
 const worker = new Worker(client, { label: 'greeter-1', router });
 const running = worker.runUntilSignal();
 
-const job = await client.awaitJob(jobId, { timeoutSeconds: 30 });
-console.log(job.state, job.summary);
+const greeting = await client.awaitResult(Greet, jobId, { timeoutSeconds: 30 });
+console.log('succeeded', greeting);
 await Promise.all([worker.close(), running]);
 // end::quickstart

@@ -2,7 +2,14 @@
 import { AgwpClient, defineJob, JobFailed, Router, Worker } from '@agwp/sdk';
 import { z } from 'zod';
 
-const Divide = defineJob({ queue: 'divide', strict: true, schema: z.object({ a: z.number(), b: z.number() }), defaults: { maxAttempts: 3 } });
+const Divide = defineJob({
+  queue: 'math',
+  type: 'divide',
+  schema: z.object({ a: z.number(), b: z.number() }),
+  result: z.object({ quotient: z.number() }),
+  strict: true,
+  defaults: { maxAttempts: 3 },
+});
 
 const client = new AgwpClient(process.env.AGWP_SERVER ?? 'http://127.0.0.1:8080');
 const { jobId } = await client.enqueue(Divide, { a: 6, b: 3 }, { priority: 5 });

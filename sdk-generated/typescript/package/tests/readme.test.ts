@@ -27,6 +27,7 @@ test('every_snippet_is_cut_from_a_file_that_a_test_runs', () => {
   // ReadmeInstallTest runs the commands before the quickstart.
   const snippets = [...README.split('## Quickstart')[1].matchAll(/(?:<!-- snippet: \S+\/(\S+)#\S+ -->\n)?```(\w*)\n.*?```/gs)];
   const here = ['quickstart.mjs', 'worker.mjs', 'producer.mjs', 'retry-dead.mjs', 'errors.mjs', 'retries.mjs', 'greet.test.mjs'];
+  here.push('jobs.mjs', 'producer.test.mjs');
   const tests = ['calls', 'router', 'attestation', 'file-lease', 'fencing-guard'].map((name) => `${name}.test.ts`);
   assert.deepEqual(snippets.map(([, file]) => file).sort(), [...here, 'typed.ts', 'unit.test.mjs', 'page.mjs', 'steps.mjs', ...tests].sort());
 });
@@ -52,6 +53,17 @@ test('the_worker_does_the_job_of_the_producer_and_ends_at_a_signal', async (t) =
   }
   // After worker.kill() Deno tells the signal in place of the status.
   process.kill(worker.pid!, 'SIGTERM');
+  assert.deepEqual(await once(worker, 'exit'), [0, null]);
+});
+
+test('the_installed_command_runs_the_example_module', { skip: 'Deno' in globalThis || 'Bun' in globalThis }, async (t) => {
+  const args = /`npx agwp-worker (.*?)`/.exec(README)![1].split(' ');
+  const worker = spawn(join(folder, 'node_modules/.bin/agwp-worker'), args, { cwd: folder, stdio: 'inherit' });
+  t.after(() => worker.kill('SIGKILL'));
+  const { jobId } = await aClient().enqueueJob({ queue: 'greetings', type: 'greet', payload: { name: 'Grace' } });
+
+  assert.deepEqual((await aClient().awaitJob(jobId, { timeoutSeconds: 60 })).result, { value: 'Hello, Grace' });
+  worker.kill('SIGTERM');
   assert.deepEqual(await once(worker, 'exit'), [0, null]);
 });
 
@@ -81,7 +93,7 @@ test('errors_are_told_apart_and_a_call_has_tries_of_its_own', async () => {
     example('errors.mjs', ['none'], { AGWP_SERVER: 'http://127.0.0.1:2' }),
     example('retries.mjs'),
   ]);
-  assert.match(told.join(''), /^no such job\nask again later: .*check the URL and that the server is running.*\nqueued\n$/);
+  assert.match(told.join(''), /^no such job\nretry later: .*check the URL and that the server is running.*\nqueued\n$/);
 });
 
 test('the_test_of_a_handler_passes_and_leaves_no_process_and_no_file', async () => {
@@ -92,7 +104,7 @@ test('the_test_of_a_handler_passes_and_leaves_no_process_and_no_file', async () 
   // With that variable Node.js takes itself for a part of this run, and tests nothing.
   const { NODE_TEST_CONTEXT: _ours, ...env } = process.env;
 
-  await run(process.execPath, [...testing, './greet.test.mjs', './unit.test.mjs'], {
+  await run(process.execPath, [...testing, './greet.test.mjs', './unit.test.mjs', './producer.test.mjs'], {
     cwd: folder,
     env: { ...env, JAVA_HOME: home, TMPDIR: temporary },
   });

@@ -1,0 +1,138 @@
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { test } from 'node:test';
+import type { TestContext } from 'node:test';
+import { aClient, aFolder, aQueue, answerJson, aStub, eventually } from './support.js';
+
+const NODE_ONLY = { skip: 'Deno' in globalThis || 'Bun' in globalThis };
+const client = aClient();
+const cwd = realpathSync(aFolder());
+mkdirSync(join(cwd, 'node_modules/@agwp'), { recursive: true });
+symlinkSync(resolve('.'), join(cwd, 'node_modules/@agwp/sdk'));
+
+const IMPORT = "import { defineJob, Router } from '@agwp/sdk';";
+const ROUTER = "new Router().handle(defineJob({ queue: process.env.QUEUE ?? 'q' }), () => 'done')";
+// Before Node.js 20.19, require loads this second copy of the package.
+const REQUIRE = "const { defineJob, Router } = require('./node_modules/@agwp/sdk/dist/cjs/index.js');";
+const FILES = {
+  'default.mjs': `${IMPORT} export default ${ROUTER};`,
+  'named.mjs': `${IMPORT} export const mail = ${ROUTER}, empty = new Router(), count = 1;`,
+  'whole.cjs': `${REQUIRE} module.exports = ${ROUTER};`,
+  'undetected.cjs': `${REQUIRE} Object.assign(exports, { router: ${ROUTER} });`,
+  'compiled.js': `${REQUIRE} exports.__esModule = true; exports.default = ${ROUTER};`,
+  'throws.mjs': "throw new Error('no database');",
+  'waits.mjs': `${IMPORT} import { once } from 'node:events';
+    setInterval(() => {}, 1000);
+    export const router = ${ROUTER}.handle(defineJob({ queue: process.env.QUEUE + '.wait' }), async ({ forever }, job) => {
+      await (forever ? once(job.signal, 'abort') : once(process, 'SIGUSR2'));
+    });`,
+};
+for (const [name, source] of Object.entries(FILES)) {
+  writeFileSync(join(cwd, name), source);
+}
+
+function start(t: TestContext, args: string, env: Record<string, string> = {}) {
+  const child = spawn(process.execPath, [resolve('bin/agwp-worker.mjs'), ...args.split(' ').filter(Boolean)], {
+    cwd,
+    env: { ...process.env, ...env },
+  });
+  t.after(() => child.kill('SIGKILL'));
+  const command = { child, output: '', status: once(child, 'close').then(([status]) => status) };
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.on('data', (text) => {
+      command.output += text;
+    });
+  }
+  return command;
+}
+
+test('the_router_comes_from_an_es_or_commonjs_module', NODE_ONLY, async (t) => {
+  for (const target of ['./default.mjs', 'named.mjs:mail', 'whole.cjs', 'undetected.cjs', 'compiled']) {
+    const { jobId, queue } = await client.enqueueJob({ queue: aQueue() });
+    const command = start(t, `${target} --log-level warn`, { QUEUE: queue });
+
+    assert.deepEqual((await client.awaitJob(jobId, { timeoutSeconds: 30 })).result, { value: 'done' }, command.output);
+    command.child.kill('SIGINT');
+    assert.deepEqual([await command.status, command.output], [0, '']);
+  }
+});
+
+test('a_signal_drains_the_selected_queue_and_ends_a_process_with_open_handles', NODE_ONLY, async (t) => {
+  const queue = aQueue();
+  const other = await client.enqueueJob({ queue });
+  const { jobs } = await client.enqueueJobs({ jobs: [{ queue: `${queue}.wait` }, { queue: `${queue}.wait` }] });
+  const command = start(t, `waits.mjs --queue ${queue}.wait --concurrency 2 --label w1 --drain 1m --log-level debug --log-format json`, {
+    QUEUE: queue,
+  });
+  await eventually('two claims', () => command.output.split('was claimed').length === 3);
+
+  command.child.kill('SIGTERM');
+  await eventually('draining', () => command.output.includes('worker w1 is stopping; running jobs have 60 s to finish'));
+  command.child.kill('SIGUSR2');
+
+  assert.equal(await command.status, 0);
+  const entries = command.output
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+  for (const { jobId } of jobs) {
+    assert.equal((await client.getJob(jobId)).outcome, 'passed');
+    assert.equal(entries.filter((entry) => entry.job_id === jobId).at(-1).message, `job ${jobId} (${queue}.wait) passed`);
+  }
+  assert.equal((await client.getJob(other.jobId)).attempts, 0);
+});
+
+test('a_job_that_outlasts_the_grace_period_is_released', NODE_ONLY, async (t) => {
+  const queue = aQueue();
+  const { jobId } = await client.enqueueJob({ queue: `${queue}.wait`, payload: { forever: true } });
+  const command = start(t, 'waits.mjs --grace 0 --log-level debug', { QUEUE: queue });
+  await eventually('the claim', () => command.output.includes('was claimed'));
+
+  command.child.kill('SIGTERM');
+
+  assert.equal(await command.status, 0);
+  assert.equal((await client.getJob(jobId)).state, 'queued');
+  assert.match(command.output, /Z WARN {2}job \S+ the outcome was discarded/);
+});
+
+test('a_rejected_token_exits_with_4', NODE_ONLY, async (t) => {
+  const { url, seen } = await aStub(t, (_seen, response) => answerJson(response, '{"code":"unauthenticated","detail":"unknown token"}', 401));
+  writeFileSync(join(cwd, 'token'), 'from-file\n');
+
+  for (const option of ['', '--token-file token']) {
+    const command = start(t, `default.mjs --server ${url} --lease 7 ${option}`, { AGWP_TOKEN: 'from-variable' });
+    assert.equal(await command.status, 4);
+    assert.match(command.output, /ERROR the server rejected the worker's claim: unknown token\n$/);
+  }
+
+  const [first, second] = seen.map(({ body }) => JSON.parse(body));
+  assert.deepEqual([seen[0].authorization, seen[1].authorization, first.lease_seconds], ['Bearer from-variable', 'Bearer from-file', 7]);
+  assert.notEqual(first.worker, second.worker);
+});
+
+test('an_invalid_option_module_or_export_exits_with_2', NODE_ONLY, async (t) => {
+  for (const [args, message] of [
+    ['', 'specify one module, such as ./jobs.js or ./jobs.js:router\n'],
+    ['default.mjs --queues q', 'unknown option --queues\n'],
+    ['default.mjs --concurrency many', '--concurrency must be an integer 1..1000; got many\n'],
+    ['default.mjs --drain 2d', '--drain must be a duration such as 30s or 10m, and at most 1d; got 2d\n'],
+    ['default.mjs --log-format xml', '--log-format must be one of text, json; got xml\n'],
+    ['default.mjs --token-file none', '--token-file: none is unreadable or empty\n'],
+    ['default.mjs --label a|b', 'label must be 1..128 characters of A-Z a-z 0-9 . _ : / @ -, got a|b\n'],
+    ['default.mjs --queue other', 'the router has no handler for the queue other; choose from q\n'],
+    ['none.js', `cannot find the module ${cwd}/none.js\n`],
+    ['throws.mjs', 'cannot load throws.mjs\nError: no database\n'],
+    ['named.mjs', 'named.mjs does not export a Router as router or default; use named.mjs:empty or named.mjs:mail\n'],
+    ['named.mjs:count', 'named.mjs does not export a Router as count;'],
+    ['named.mjs:empty', 'the router of named.mjs has no handlers\n'],
+    // The missing module ends the command before any request, even if the token is not checked.
+    ['none.js --server http://agwp.invalid', 'the token would be sent unencrypted to http://agwp.invalid; use https, or allow it with'],
+  ]) {
+    const command = start(t, args, args.includes('--server') ? { AGWP_TOKEN: 'secret' } : {});
+    assert.equal(await command.status, 2, args);
+    assert.ok(command.output.includes(message), command.output);
+  }
+});
