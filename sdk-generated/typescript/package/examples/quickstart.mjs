@@ -12,6 +12,6 @@ const worker = new Worker(client, { label: 'greeter-1', router });
 const running = worker.runUntilSignal();
 
 const greeting = await client.awaitResult(Greet, jobId, { timeoutSeconds: 30 });
-console.log('succeeded', greeting);
+console.log(greeting);
 await Promise.all([worker.close(), running]);
 // end::quickstart

@@ -37,8 +37,8 @@ test('the_package_brings_no_other', () => {
 });
 
 test('the_quickstart_prints_what_the_readme_says', async () => {
-  assert.equal(await example('quickstart.mjs'), 'succeeded Hello, Ada\n');
-  assert.match(README, /`succeeded Hello, Ada`/);
+  assert.equal(await example('quickstart.mjs'), 'Hello, Ada\n');
+  assert.match(README, /`Hello, Ada`/);
 });
 
 test('the_worker_does_the_job_of_the_producer_and_ends_at_a_signal', async (t) => {

@@ -7,7 +7,8 @@ from agwp._generated.models.dependency_failure import DependencyFailure
 
 
 class GateCheckDefinition(Message):
-    r"""A check, and the fields that its job must have."""
+    r"""A check, and the fields that its job must have.
+    """
 
     name: Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]
     r"""The name of the check and of its job, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Must be unique within the gate.
@@ -17,9 +18,7 @@ class GateCheckDefinition(Message):
     r"""The queue of its job, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 
     """
-    after: Optional[
-        Annotated[List[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]], Field(max_length=1000)]
-    ] = None
+    after: Optional[Annotated[List[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]], Field(max_length=1000)]] = None
     r"""The names of up to 1000 earlier checks that this check depends on, each 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 
     """
