@@ -35,7 +35,8 @@ class SurfaceTest(unittest.TestCase):
 
     @unittest.skipUnless(importlib.util.find_spec("mypy"), "mypy is not installed")
     def test_a_program_is_checked_strictly_with_the_types_of_the_package(self) -> None:
-        sources = ["tests/typed.py", "examples", "agwp", "conformance/typed_jobs.py"]
+        # DjangoTest.java checks agwp/django, where Django is installed.
+        sources = ["--exclude=agwp/django/", "tests/typed.py", "examples", "agwp", "conformance/typed_jobs.py"]
         checked = subprocess.run(
             [sys.executable, "-I", "-m", "mypy", "--strict", "--no-incremental", "--warn-unused-ignores", *sources],
             cwd=HERE.parent,

@@ -23,7 +23,11 @@ python_of() {
 # The package and programs of users are checked strictly, and all that the package offers has a type that pyright knows.
 pyright --project pyproject.toml
 pyright --project tests/pyrightconfig.json
-pyright --verifytypes agwp --ignoreexternal
+# --verifytypes cannot exclude a directory, and Django is not installed here.
+mkdir "$scratch/types"
+cp -R .venv/lib/*/site-packages/agwp "$scratch/types"
+rm -r "$scratch/types/agwp/django"
+(export PYTHONPATH="$scratch/types" && pyright --verifytypes agwp --ignoreexternal)
 
 sed -n 's/^\([a-z].*==.*\) \\$/\1/p' requirements-lock.txt > "$scratch/versions.txt"
 install=$(grep '^pip install .*whl$' README.md)
