@@ -33,6 +33,7 @@
     <module>spec/maven-plugin</module>
     <module>server</module>
     <module>sdk-java</module>
+    <module>sdk-java/spring-boot-starter</module>
     <module>server/dist</module>
     <module>sdk-generated</module>
     <module>compat-tests</module>
@@ -518,6 +519,8 @@
             <includes>
               <include>*/src/*/java/**/*.java</include>
               <include>spec/maven-plugin/src/*/java/**/*.java</include>
+              <include>sdk-java/spring-boot-starter/src/*/java/**/*.java</include>
+              <include>sdk-java/spring-boot-starter/sample/src/*/java/**/*.java</include>
               <include>server/dist/src/build/*.java</include>
               <include>compat-tests/bench/src/*/java/**/*.java</include>
             </includes>

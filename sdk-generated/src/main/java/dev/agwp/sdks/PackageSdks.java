@@ -57,6 +57,10 @@ public final class PackageSdks {
     Scratch.delete(packages.dist);
     Files.createDirectories(packages.dist);
     packages.sbomOfJava().ifPresent(sbom -> sbom.write(packages.ofJava, "agwp-java-" + args[1]));
+    if (packages.extent != Extent.PACKAGES) {
+      Path starter = module.resolveSibling("sdk-java/spring-boot-starter/target");
+      Sbom.read(starter.resolve(SBOM)).write(starter, "agwp-spring-boot-starter-" + args[1]);
+    }
     // At once: they mostly wait for registries.
     SdkFolder.all(module).parallelStream().forEach(sdk -> {
       if (sdk.toolchain().isThereFor("the SDK for " + sdk.language() + " and its tests")) {

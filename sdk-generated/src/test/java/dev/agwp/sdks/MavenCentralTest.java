@@ -28,7 +28,7 @@ import org.xml.sax.InputSource;
 final class MavenCentralTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final String VERSION = System.getProperty("agwp.version");
-  private static final List<String> PUBLISHED = List.of("agwp-spec", "agwp-sdk", "agwp-kotlin");
+  private static final List<String> PUBLISHED = List.of("agwp-spec", "agwp-sdk", "agwp-kotlin", "agwp-spring-boot-starter");
   private static final List<String> DEMANDED = List.of("groupId", "artifactId", "version", "name", "description", "url", "licenses/license/name",
       "licenses/license/url", "developers/developer/name", "scm/connection", "scm/url");
   private static final String USER = """
@@ -41,6 +41,7 @@ final class MavenCentralTest {
         <dependencies>
           <dependency><groupId>dev.agwp</groupId><artifactId>agwp-sdk</artifactId><version>%2$s</version></dependency>
           <dependency><groupId>dev.agwp</groupId><artifactId>agwp-kotlin</artifactId><version>%2$s</version></dependency>
+          <dependency><groupId>dev.agwp</groupId><artifactId>agwp-spring-boot-starter</artifactId><version>%2$s</version></dependency>
         </dependencies>
       </project>
       """;
@@ -50,7 +51,8 @@ final class MavenCentralTest {
 
   @ParameterizedTest
   @CsvSource({"spec/target/agwp-spec, dev/agwp/attestation/DsseEnvelope.java", "sdk-java/target/agwp-sdk, dev/agwp/sdk/model/Job.java",
-      "sdk-generated/target/dist/agwp-kotlin, dev/agwp/kotlin/models/Job.kt"})
+      "sdk-generated/target/dist/agwp-kotlin, dev/agwp/kotlin/models/Job.kt",
+      "sdk-java/spring-boot-starter/target/agwp-spring-boot-starter, dev/agwp/spring/AgwpOutbox.java"})
   void a_jar_comes_with_its_sources_and_a_pom_that_central_takes(String artifact, String source) throws IOException, XPathExpressionException {
     Path pom = ROOT.resolve(artifact + "-" + VERSION + ".pom");
 

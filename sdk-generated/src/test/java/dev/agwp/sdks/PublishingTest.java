@@ -61,6 +61,11 @@ final class PublishingTest {
   }
 
   @Test
+  void the_spring_boot_starter_comes_with_its_sbom() throws IOException {
+    assertDescribed(MODULE.resolveSibling("sdk-java/spring-boot-starter/target"), "spring-boot-starter", VERSION);
+  }
+
+  @Test
   @Thorough
   void the_java_reference_has_every_operation() throws IOException {
     assertHasEveryOperation(OF_JAVA.resolve("reports/apidocs"));

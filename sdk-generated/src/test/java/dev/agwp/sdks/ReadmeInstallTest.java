@@ -1,5 +1,8 @@
 package dev.agwp.sdks;
 
+import static dev.agwp.sdks.UserShell.CHECKOUT;
+import static dev.agwp.sdks.UserShell.bash;
+import static dev.agwp.sdks.UserShell.isolatedMavenOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
@@ -7,14 +10,12 @@ import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.testing.CiTier;
-import dev.agwp.testing.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
@@ -34,7 +35,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 final class ReadmeInstallTest {
   private static final Path MODULE = Path.of("").toAbsolutePath();
-  private static final Path CHECKOUT = MODULE.getParent();
   private static final String VERSION = System.getProperty("agwp.version");
 
   @TempDir
@@ -44,15 +44,9 @@ final class ReadmeInstallTest {
   @TempDir(factory = TempDirFactory.Standard.class)
   private Path directory;
 
-  /** A snapshot of the work tree, unlike a clone, includes uncommitted changes. */
   @BeforeAll
   static void snapshotWorkTree() {
-    bash(repository, Map.of("GIT_DIR", repository.toString(), "GIT_INDEX_FILE", repository.resolve("index").toString()), """
-        export GIT_CONFIG_GLOBAL=/dev/null
-        git init --quiet --bare
-        git --work-tree "$CHECKOUT" add --all
-        git --work-tree "$CHECKOUT" -c gc.auto=0 -c user.name=test -c user.email=test@agwp.example commit --quiet --message Snapshot
-        """);
+    UserShell.snapshotWorkTree(repository);
   }
 
   static List<Arguments> installations() throws IOException {
@@ -86,7 +80,7 @@ final class ReadmeInstallTest {
 
     try (HostedServer server = HostedServer.start(directory); AgwpClient client = AgwpClient.builder(server.uri()).build()) {
       String output = bash(project, Map.of("AGWP_REPO", "file://" + repository, "AGWP_SERVER", server.uri().toString(), "VERSION", version,
-          "DEPENDENCY", readme.mavenDependency(), "MAVEN_OPTS", tools.tool().equals("mvn") ? isolatedMavenOptions() : ""), script);
+          "DEPENDENCY", readme.mavenDependency(), "MAVEN_OPTS", tools.tool().equals("mvn") ? isolatedMavenOptions(directory) : ""), script);
 
       assertThat(output).contains(readme.output());
       assertThat(client.listJobs("greetings", null, null, null).getJobs()).extracting(job -> job.getState() + " " + job.getType() + " " + job.getResult())
@@ -101,32 +95,5 @@ final class ReadmeInstallTest {
 
   private static boolean usesGit(String script) {
     return script.contains("$AGWP_REPO");
-  }
-
-  /** Selects a local repository that shares the user's downloads, but neither reads nor writes the user's dev.agwp artifacts. */
-  private String isolatedMavenOptions() throws IOException {
-    Path shared = Path.of(System.getProperty("localRepository"));
-    Path isolated = directory.resolve("maven");
-    linkAllExcept("dev", shared, isolated);
-    linkAllExcept("agwp", Files.createDirectories(shared.resolve("dev")), isolated.resolve("dev"));
-    return System.getenv().getOrDefault("MAVEN_OPTS", "") + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dmaven.repo.local=" + isolated;
-  }
-
-  private static void linkAllExcept(String excluded, Path source, Path links) throws IOException {
-    Files.createDirectories(links);
-    try (Stream<Path> entries = Files.list(source)) {
-      for (Path entry : entries.filter(path -> !path.endsWith(excluded)).toList()) {
-        Files.createSymbolicLink(links.resolve(entry.getFileName()), entry);
-      }
-    }
-  }
-
-  private static String bash(Path workingDirectory, Map<String, String> environment, String script) {
-    ProcessBuilder process = new ProcessBuilder("bash", "-ec", script).directory(workingDirectory.toFile());
-    process.environment().put("CHECKOUT", CHECKOUT.toString());
-    process.environment().putAll(environment);
-    Command.Finished finished = Command.run(process);
-    assertThat(finished.status()).as("%s%n%s", script, finished.output()).isZero();
-    return finished.output();
   }
 }

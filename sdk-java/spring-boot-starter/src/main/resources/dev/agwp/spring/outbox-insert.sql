@@ -1,0 +1,1 @@
+insert into agwp_outbox (request) values (?)
