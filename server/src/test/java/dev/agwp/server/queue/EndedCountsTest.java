@@ -155,6 +155,25 @@ final class EndedCountsTest {
   }
 
   @EveryDatabase
+  void completions_of_this_server_and_of_an_older_one_are_each_counted_once(TestDatabase database) {
+    Api api = database.serve();
+    String rerun = api.aClaimedJob("w");
+    api.call("complete", api.aClaimedJob("w"), "w").ok();
+    for (int repeat = 0; repeat < 2; repeat++) {
+      api.post("/v1/jobs/" + rerun + "/complete", "{\"worker\": \"w\", \"fencing_token\": 1, \"outcome\": \"failed\"}").ok();
+    }
+    assertDepthsAreCounts(database, api);
+
+    // An older server leaves claim_position unchanged, whether or not this server has completed the job before.
+    database.change("update job set state = 'queued', outcome = null where job_id = '" + rerun + "'");
+    database.change("update job set state = 'succeeded', outcome = 'failed', lease_expires_at = null, due_at = null where job_id in ('" + rerun
+        + "', '" + api.aClaimedJob("w") + "')");
+
+    assertDepthsAreCounts(database, api);
+    assertThat(api.get("/v1/queues/q").ok().at("/depth/failed").asLong()).isEqualTo(2);
+  }
+
+  @EveryDatabase
   void what_an_operator_does_by_hand_is_counted_too(TestDatabase database) {
     Api api = database.serve();
     api.cancel(api.aQueuedJob()).ok();

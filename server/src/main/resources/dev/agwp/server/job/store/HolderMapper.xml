@@ -75,7 +75,7 @@
     and coalesce(stated_subjects like '%' || (options->>'subject') || ' %', true)
   </sql>
 
-  <select id="complete" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
+  <sql id="completions">
     with call as materialized (
       select (<include refid="fencing_guard"/> <include refid="dialect.skip_locked"/>) as held_seq,
              value->>'outcome' as new_outcome,
@@ -94,11 +94,15 @@
     applied as materialized (
       select call.*, <include refid="dialect.now_ms"/> as now_ms from call where held_seq is not null
     )
+  </sql>
+
+  <sql id="finish">
     update job
        set state = 'succeeded',
            claimable = false,
            due_at = null,
            lease_expires_at = null,
+           <include refid="mark_as_counted"/>
            outcome = new_outcome,
            summary = new_summary,
            result = new_result,
@@ -116,6 +120,26 @@
                           and (attestation in ('required', 'signed') and not (is_faultless and <include refid="states_this_claim"/>)
                                or attestation = 'signed' and new_attestation_key_id is null))
     returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
+  </sql>
+
+  <!-- On PostgreSQL, the statement counts its jobs in one step. A changed claim_position keeps the row trigger job_ended from counting each again. -->
+  <sql id="mark_as_counted" databaseId="postgresql">claim_position = -coalesce(claim_position, 1),</sql>
+  <sql id="mark_as_counted" databaseId="sqlite"/>
+
+  <select id="complete" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true" databaseId="postgresql">
+    <include refid="completions"/>,
+    finished as (<include refid="finish"/>),
+    counted as (
+      insert into job_ended_change (queue, state, jobs)
+      select queue, counter, count(*)
+        from finished, unnest(case when outcome = 'failed' then array['succeeded', 'failed'] else array['succeeded'] end) as counter
+       group by queue, counter
+    )
+    select * from finished
+  </select>
+  <select id="complete" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true" databaseId="sqlite">
+    <include refid="completions"/>
+    <include refid="finish"/>
   </select>
 
   <!--

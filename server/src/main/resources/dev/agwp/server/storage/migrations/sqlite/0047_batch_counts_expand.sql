@@ -1,0 +1,2 @@
+-- Only PostgreSQL changes. Both databases have the same versions.
+select 1;
