@@ -552,7 +552,7 @@ paths:
       x-scopes: [work]
       x-since: 1.3.0
       x-repeat: {with: completions.completion.fencing_token}
-      summary: Complete up to 100 jobs
+      summary: Complete up to 1000 jobs
       description: |
         Applies or rejects each completion independently, as completeJob does. Returns one result per entry, in request order. A rejected
         entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch
@@ -587,7 +587,7 @@ paths:
       x-scopes: [work]
       x-since: 1.3.0
       x-repeat: {never: true}
-      summary: Fail up to 100 attempts
+      summary: Fail up to 1000 attempts
       description: |
         Applies or rejects each failure independently, as failJob does. Returns one result per entry, in request order. A rejected entry
         changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is
@@ -4166,10 +4166,10 @@ components:
           type: integer
           format: int32
           minimum: 1
-          maximum: 100
+          maximum: 1000
           description: |
-            The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on
-            memory). Defaults to 1.
+            The maximum number of jobs to claim, 1 to 1000 (100 before 1.10.0). Fewer are returned once their payloads total 8 MiB, or if the
+            server is low on memory. Defaults to 1.
           x-server-default: 1
           x-protobuf-data-type: uint32
           x-protobuf-index: 5
@@ -6066,8 +6066,8 @@ components:
         completions:
           type: array
           minItems: 1
-          maxItems: 100
-          description: The entries, 1 to 100, each for a different job.
+          maxItems: 1000
+          description: The entries, 1 to 1000 (100 before 1.10.0), each for a different job.
           items:
             $ref: '#/components/schemas/JobCompletion'
           x-protobuf-index: 1
@@ -6108,8 +6108,8 @@ components:
         failures:
           type: array
           minItems: 1
-          maxItems: 100
-          description: The entries, 1 to 100, each for a different job.
+          maxItems: 1000
+          description: The entries, 1 to 1000 (100 before 1.10.0), each for a different job.
           items:
             $ref: '#/components/schemas/JobFailure'
           x-protobuf-index: 1

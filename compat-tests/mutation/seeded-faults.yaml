@@ -252,9 +252,9 @@
   patches:
     - file: dev/agwp/server/job/write/BatchWriter.java
       from: |-
-        new Coalescer<>(CALLS_MAX, JobCall::subject, BatchWriter.this::commit)
+        new Coalescer<>(WEIGHT_MAX, BatchWriter::weight, JobCall::subject, BatchWriter.this::commit)
       to: |-
-        new Coalescer<>(CALLS_MAX, call -> new Object(), BatchWriter.this::commit)
+        new Coalescer<>(WEIGHT_MAX, BatchWriter::weight, call -> new Object(), BatchWriter.this::commit)
 
 - fault: an attestation is stored whoever holds the job
   patches:

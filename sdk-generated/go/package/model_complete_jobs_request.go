@@ -4,7 +4,7 @@ package agwp
 
 // CompleteJobsRequest: A batch of completions.
 type CompleteJobsRequest struct {
-	// The entries, 1 to 100, each for a different job.
+	// The entries, 1 to 1000 (100 before 1.10.0), each for a different job.
 	Completions []JobCompletion `json:"completions"`
 }
 

@@ -709,7 +709,7 @@ func (c *Client) CompleteJob(ctx context.Context, jobId string, request Complete
 }
 
 /*
-CompleteJobsWith: Complete up to 100 jobs.
+CompleteJobsWith: Complete up to 1000 jobs.
 
 Applies or rejects each completion independently, as completeJob does. Returns one result per entry, in request order. A rejected
 entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch
@@ -916,7 +916,7 @@ func (c *Client) FailJob(ctx context.Context, jobId string, request FailJobReque
 }
 
 /*
-FailJobsWith: Fail up to 100 attempts.
+FailJobsWith: Fail up to 1000 attempts.
 
 Applies or rejects each failure independently, as failJob does. Returns one result per entry, in request order. A rejected entry
 changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is

@@ -568,7 +568,7 @@ attestation returns the stored job and changes nothing.
         )
     }
 
-    /// Complete up to 100 jobs.
+    /// Complete up to 1000 jobs.
     ///
     #[doc = r##"Applies or rejects each completion independently, as completeJob does. Returns one result per entry, in request order. A rejected
 entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch
@@ -699,7 +699,7 @@ backoff with jitter if that field is omitted. The job becomes `dead` if `termina
         FailJob(Call::new(self, Method::POST, "/v1/jobs/{job_id}/fail", &[job_id.as_ref()]).repeat(Repeat::Never).of_holder().body(request))
     }
 
-    /// Fail up to 100 attempts.
+    /// Fail up to 1000 attempts.
     ///
     #[doc = r##"Applies or rejects each failure independently, as failJob does. Returns one result per entry, in request order. A rejected entry
 changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is

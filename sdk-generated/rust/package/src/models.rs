@@ -626,7 +626,7 @@ pub struct ClaimJobRequest {
     /// Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
     #[serde(rename = "wait_seconds", default, skip_serializing_if = "Option::is_none")]
     pub wait_seconds: Option<i32>,
-    /// The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on memory). Defaults to 1.
+    /// The maximum number of jobs to claim, 1 to 1000 (100 before 1.10.0). Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.
     #[serde(rename = "max_jobs", default, skip_serializing_if = "Option::is_none")]
     pub max_jobs: Option<i32>,
     /// An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
@@ -662,7 +662,7 @@ impl ClaimJobRequest {
         self
     }
 
-    /// The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on memory). Defaults to 1.
+    /// The maximum number of jobs to claim, 1 to 1000 (100 before 1.10.0). Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.
     #[must_use]
     pub fn max_jobs(mut self, max_jobs: i32) -> Self {
         self.max_jobs = Some(max_jobs);
@@ -848,7 +848,7 @@ impl Message for CompleteJobRequest {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct CompleteJobsRequest {
-    /// The entries, 1 to 100, each for a different job.
+    /// The entries, 1 to 1000 (100 before 1.10.0), each for a different job.
     #[serde(rename = "completions")]
     pub completions: Vec<JobCompletion>,
 }
@@ -1449,7 +1449,7 @@ impl Message for FailJobRequest {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct FailJobsRequest {
-    /// The entries, 1 to 100, each for a different job.
+    /// The entries, 1 to 1000 (100 before 1.10.0), each for a different job.
     #[serde(rename = "failures")]
     pub failures: Vec<JobFailure>,
 }

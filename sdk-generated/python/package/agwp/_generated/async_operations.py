@@ -993,8 +993,8 @@ class AsyncOperations:
 
             lease_seconds: The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60.
             wait_seconds: Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
-            max_jobs: The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on
-                memory). Defaults to 1.
+            max_jobs: The maximum number of jobs to claim, 1 to 1000 (100 before 1.10.0). Fewer are returned once their payloads total 8 MiB, or if the
+                server is low on memory. Defaults to 1.
 
             request_id: An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder
                 returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait.
@@ -1126,7 +1126,7 @@ class AsyncOperations:
         tries_max: Optional[int] = None,
         **fields: Any,
     ) -> agwp.JobResults:
-        r"""Complete up to 100 jobs.
+        r"""Complete up to 1000 jobs.
 
         Applies or rejects each completion independently, as completeJob does. Returns one result per entry, in request order. A rejected
         entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch
@@ -1140,7 +1140,7 @@ class AsyncOperations:
 
         Args:
             request: a request object, as an alternative to the fields below.
-            completions: The entries, 1 to 100, each for a different job.
+            completions: The entries, 1 to 1000 (100 before 1.10.0), each for a different job.
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
@@ -1574,7 +1574,7 @@ class AsyncOperations:
         tries_max: Optional[int] = None,
         **fields: Any,
     ) -> agwp.JobResults:
-        r"""Fail up to 100 attempts.
+        r"""Fail up to 1000 attempts.
 
         Applies or rejects each failure independently, as failJob does. Returns one result per entry, in request order. A rejected entry
         changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is
@@ -1587,7 +1587,7 @@ class AsyncOperations:
 
         Args:
             request: a request object, as an alternative to the fields below.
-            failures: The entries, 1 to 100, each for a different job.
+            failures: The entries, 1 to 1000 (100 before 1.10.0), each for a different job.
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 

@@ -183,7 +183,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
     /**
      * Applies or rejects each completion independently, as completeJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected. The whole batch is also rejected if an attestation that a queue requires does not match its media type, or names another job or principal. A completion with a `fencing_token` is idempotent.
-     * Complete up to 100 jobs
+     * Complete up to 1000 jobs
      */
     async completeJobsRaw(requestParameters, initOverrides) {
         const requestOptions = await this.completeJobsRequestOpts(requestParameters);
@@ -192,7 +192,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
     /**
      * Applies or rejects each completion independently, as completeJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected. The whole batch is also rejected if an attestation that a queue requires does not match its media type, or names another job or principal. A completion with a `fencing_token` is idempotent.
-     * Complete up to 100 jobs
+     * Complete up to 1000 jobs
      */
     async completeJobs(requestParameters, initOverrides) {
         const response = await this.completeJobsRaw(requestParameters, initOverrides);
@@ -460,7 +460,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
     /**
      * Applies or rejects each failure independently, as failJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected.
-     * Fail up to 100 attempts
+     * Fail up to 1000 attempts
      */
     async failJobsRaw(requestParameters, initOverrides) {
         const requestOptions = await this.failJobsRequestOpts(requestParameters);
@@ -469,7 +469,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
     /**
      * Applies or rejects each failure independently, as failJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected.
-     * Fail up to 100 attempts
+     * Fail up to 1000 attempts
      */
     async failJobs(requestParameters, initOverrides) {
         const response = await this.failJobsRaw(requestParameters, initOverrides);

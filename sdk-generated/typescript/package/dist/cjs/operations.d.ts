@@ -460,7 +460,7 @@ export declare class Operations {
      */
     completeJob(jobId: string, request: messages.CompleteJobRequest, options?: CallOptions): Promise<messages.Job>;
     /**
-     * Complete up to 100 jobs.
+     * Complete up to 1000 jobs.
      *
      * Applies or rejects each completion independently, as completeJob does. Returns one result per entry, in request order. A rejected
      * entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch
@@ -571,7 +571,7 @@ export declare class Operations {
      */
     failJob(jobId: string, request: messages.FailJobRequest, options?: CallOptions): Promise<messages.Job>;
     /**
-     * Fail up to 100 attempts.
+     * Fail up to 1000 attempts.
      *
      * Applies or rejects each failure independently, as failJob does. Returns one result per entry, in request order. A rejected entry
      * changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is

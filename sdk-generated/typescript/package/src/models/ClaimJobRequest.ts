@@ -30,8 +30,8 @@ export interface ClaimJobRequest {
      */
     waitSeconds?: number;
     /**
-     * The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on
-     * memory). Defaults to 1.
+     * The maximum number of jobs to claim, 1 to 1000 (100 before 1.10.0). Fewer are returned once their payloads total 8 MiB, or if the
+     * server is low on memory. Defaults to 1.
      *
      */
     maxJobs?: number;

@@ -24,9 +24,9 @@ class ClaimJobRequest(Message):
     wait_seconds: Optional[Annotated[int, Field(strict=True, ge=0, le=60)]] = None
     r"""Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
     """
-    max_jobs: Optional[Annotated[int, Field(strict=True, ge=1, le=100)]] = None
-    r"""The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on
-    memory). Defaults to 1.
+    max_jobs: Optional[Annotated[int, Field(strict=True, ge=1, le=1000)]] = None
+    r"""The maximum number of jobs to claim, 1 to 1000 (100 before 1.10.0). Fewer are returned once their payloads total 8 MiB, or if the
+    server is low on memory. Defaults to 1.
 
     """
     request_id: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]] = None

@@ -10,6 +10,6 @@ class CompleteJobsRequest(Message):
     r"""A batch of completions.
     """
 
-    completions: Annotated[List[JobCompletion], Field(min_length=1, max_length=100)]
-    r"""The entries, 1 to 100, each for a different job.
+    completions: Annotated[List[JobCompletion], Field(min_length=1, max_length=1000)]
+    r"""The entries, 1 to 1000 (100 before 1.10.0), each for a different job.
     """

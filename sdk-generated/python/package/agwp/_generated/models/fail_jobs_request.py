@@ -10,6 +10,6 @@ class FailJobsRequest(Message):
     r"""A batch of failed attempts.
     """
 
-    failures: Annotated[List[JobFailure], Field(min_length=1, max_length=100)]
-    r"""The entries, 1 to 100, each for a different job.
+    failures: Annotated[List[JobFailure], Field(min_length=1, max_length=1000)]
+    r"""The entries, 1 to 1000 (100 before 1.10.0), each for a different job.
     """

@@ -413,12 +413,12 @@ export declare class JobsApi extends runtime.BaseAPI {
     completeJobsRequestOpts(requestParameters: CompleteJobsOperationRequest): Promise<runtime.RequestOpts>;
     /**
      * Applies or rejects each completion independently, as completeJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected. The whole batch is also rejected if an attestation that a queue requires does not match its media type, or names another job or principal. A completion with a `fencing_token` is idempotent.
-     * Complete up to 100 jobs
+     * Complete up to 1000 jobs
      */
     completeJobsRaw(requestParameters: CompleteJobsOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<JobResults>>;
     /**
      * Applies or rejects each completion independently, as completeJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected. The whole batch is also rejected if an attestation that a queue requires does not match its media type, or names another job or principal. A completion with a `fencing_token` is idempotent.
-     * Complete up to 100 jobs
+     * Complete up to 1000 jobs
      */
     completeJobs(requestParameters: CompleteJobsOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<JobResults>;
     /**
@@ -483,12 +483,12 @@ export declare class JobsApi extends runtime.BaseAPI {
     failJobsRequestOpts(requestParameters: FailJobsOperationRequest): Promise<runtime.RequestOpts>;
     /**
      * Applies or rejects each failure independently, as failJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected.
-     * Fail up to 100 attempts
+     * Fail up to 1000 attempts
      */
     failJobsRaw(requestParameters: FailJobsOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<JobResults>>;
     /**
      * Applies or rejects each failure independently, as failJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected.
-     * Fail up to 100 attempts
+     * Fail up to 1000 attempts
      */
     failJobs(requestParameters: FailJobsOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<JobResults>;
     /**

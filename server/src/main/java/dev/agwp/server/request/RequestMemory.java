@@ -7,6 +7,7 @@ import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.request.MemoryBudget.Reservation;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * One request's reservation in the {@link MemoryBudget}, for its parsed body and its response. Arguments are sizes as sent or stored, in bytes.
@@ -26,6 +27,10 @@ public final class RequestMemory {
 
   /** Smaller rows and responses are not counted, so that most requests take no shared lock. */
   private static final long SMALL_ROW_BYTES = 1024;
+  /** Small rows are counted in groups of this size, except for the first group. */
+  private static final int SMALL_ROWS_PER_GROUP = 100;
+  /** A small row in a response, with its fields other than the payload. */
+  private static final long SMALL_ROW_RESPONSE_BYTES = 1536;
   private static final long SMALL_RESPONSE_BYTES = 64 * 1024;
   /** Enough for a batch of a hundred heartbeats. */
   private static final long SMALL_BODY_MEMORY = 512 * 1024;
@@ -35,6 +40,7 @@ public final class RequestMemory {
   private final MemoryBudget budget;
   private final Reservation reservation;
   private final Set<String> rowIds = new HashSet<>();
+  private final AtomicInteger smallRows = new AtomicInteger();
   private long bodyMemory;
   private long rowBytes;
   private long pageBytes;
@@ -86,6 +92,12 @@ public final class RequestMemory {
     return Math.min(wantedBytes, Math.max(SMALL_RESPONSE_BYTES, (limit - usedByOthers()) / COPIES));
   }
 
+  /** Returns how many of the wanted small rows a response that can be shortened may have: at least 100. Reserves nothing. */
+  public int roomForRows(int wantedRows) {
+    return wantedRows <= SMALL_ROWS_PER_GROUP ? wantedRows
+        : (int) Math.max(SMALL_ROWS_PER_GROUP, room(wantedRows * SMALL_ROW_RESPONSE_BYTES) / SMALL_ROW_RESPONSE_BYTES);
+  }
+
   /** Reserves and returns the {@link #room} for the response's page. A retried transaction replaces the earlier page. */
   public long reservePage(long wantedBytes) {
     if (wantedBytes <= SMALL_RESPONSE_BYTES) {
@@ -105,12 +117,25 @@ public final class RequestMemory {
         rowBytes += rowIds.add(rowId) ? bytes : 0;
         update();
       }
+    } else {
+      addSmallRow();
+    }
+  }
+
+  private void addSmallRow() {
+    int rowsBefore = smallRows.getAndIncrement();
+    if (rowsBefore > 0 && rowsBefore % SMALL_ROWS_PER_GROUP == 0) {
+      synchronized (budget) {
+        rowBytes += SMALL_ROWS_PER_GROUP * SMALL_ROW_RESPONSE_BYTES;
+        update();
+      }
     }
   }
 
   /** Adds a row to a response that cannot be shortened. Call this in the transaction that read the row, so that a rejection rolls it back. */
   public void requireRow(String rowId, long bytes) {
     if (bytes <= SMALL_ROW_BYTES) {
+      addSmallRow();
       return;
     }
     synchronized (budget) {

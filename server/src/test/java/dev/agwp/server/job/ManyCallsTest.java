@@ -56,6 +56,21 @@ final class ManyCallsTest {
   }
 
   @EveryDatabase
+  void one_request_claims_fails_or_completes_1000_jobs(TestDatabase database) {
+    Api api = database.serve();
+    String batch = "{\"jobs\": [" + "{\"queue\": \"q\"},".repeat(999) + "{\"queue\": \"q\"}]}";
+    List<String> jobs = api.post("/v1/jobs/batch", batch).ok().findValuesAsText("job_id");
+
+    assertThat(api.claim("w", "\"max_jobs\": 1000").findValuesAsText("job_id")).isEqualTo(jobs);
+    assertThat(many(api, "fail", jobs, TOKEN + ", \"retry_delay_seconds\": 0").findValuesAsText("state")).hasSize(1_000).containsOnly("queued");
+    assertThat(api.claim("w", "\"max_jobs\": 1000")).hasSize(1_000);
+    JsonNode results = many(api, "complete", jobs, "\"worker\": \"w\", \"fencing_token\": 2, \"outcome\": \"passed\"");
+
+    assertThat(results.findValuesAsText("job_id")).isEqualTo(jobs);
+    assertThat(api.get("/v1/queues/q").ok().at("/depth/passed").asLong()).isEqualTo(1_000);
+  }
+
+  @EveryDatabase
   void attempts_given_up_together_can_be_claimed_again(TestDatabase database) {
     Api api = database.serve();
     List<String> jobs = claimed(api, 3);
@@ -81,7 +96,7 @@ final class ManyCallsTest {
     refused(api, "complete", "completions[0]", "null");
     refused(api, "complete", "completions[0].completion.claim_next.queues[0]",
         completion(jobs.get(0), "\"outcome\": \"passed\", \"claim_next\": {\"queues\": [null]}"));
-    refused(api, "complete", "completions", IntStream.range(0, 101)
+    refused(api, "complete", "completions", IntStream.range(0, 1_001)
         .mapToObj(i -> completion("job" + i, "\"outcome\": \"passed\"")).toArray(String[]::new));
     refused(api, "complete", "completions");
 

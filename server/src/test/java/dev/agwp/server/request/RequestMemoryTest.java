@@ -132,6 +132,29 @@ final class RequestMemoryTest {
   }
 
   @Test
+  void small_rows_count_from_the_101st() {
+    RequestMemory memory = request();
+    for (int row = 0; row < 100; row++) {
+      memory.addRow("job" + row, 10);
+    }
+    assertThat(budget.used(REQUESTS)).isZero();
+
+    memory.addRow("job100", 10);
+
+    assertThat(budget.used(REQUESTS)).isEqualTo(5 * 100 * 1536);
+  }
+
+  @Test
+  void claim_shrinks_to_100_jobs_when_memory_is_low() {
+    assertThat(request().roomForRows(1_000)).isEqualTo(1_000);
+
+    others.resize(60 * MB);
+
+    assertThat(request().roomForRows(1_000)).isEqualTo(100);
+    assertThat(request().roomForRows(7)).isEqualTo(7);
+  }
+
+  @Test
   void closed_request_reserves_nothing() {
     RequestMemory memory = request();
     memory.addRow("first", MB);

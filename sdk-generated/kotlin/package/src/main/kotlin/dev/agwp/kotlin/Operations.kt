@@ -505,7 +505,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param worker The worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Concurrent workers with the same principal need different labels.
    * @param leaseSeconds The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60.
    * @param waitSeconds Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
-   * @param maxJobs The maximum number of jobs to claim, 1 to 100. Fewer are returned once their payloads total 8 MiB (less if the server is low on memory). Defaults to 1.
+   * @param maxJobs The maximum number of jobs to claim, 1 to 1000 (100 before 1.10.0). Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.
    * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
@@ -560,7 +560,7 @@ open class Operations internal constructor(internal val transport: Transport) {
       .ofHolder())
 
   /**
-   * Complete up to 100 jobs.
+   * Complete up to 1000 jobs.
    *
    * Applies or rejects each completion independently, as completeJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected. The whole batch is also rejected if an attestation that a queue requires does not match its media type, or names another job or principal. A completion with a `fencing_token` is idempotent.
    *
@@ -568,7 +568,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * Requires server 1.3.0 or later.
    *
-   * @param completions The entries, 1 to 100, each for a different job.
+   * @param completions The entries, 1 to 1000 (100 before 1.10.0), each for a different job.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
@@ -579,7 +579,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun completeJobs(completions: kotlin.collections.List<JobCompletion>, ): JobResults =
     completeJobs(CompleteJobsRequest(completions = completions, ))
 
-  /** Complete up to 100 jobs, using a request object. */
+  /** Complete up to 1000 jobs, using a request object. */
   suspend fun completeJobs(request: CompleteJobsRequest): JobResults =
     transport.carry(Call(JobResults::class.java, "POST", "/v1/jobs/complete")
       .body(filled(request))
@@ -740,7 +740,7 @@ open class Operations internal constructor(internal val transport: Transport) {
       .ofHolder())
 
   /**
-   * Fail up to 100 attempts.
+   * Fail up to 1000 attempts.
    *
    * Applies or rejects each failure independently, as failJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected.
    *
@@ -748,7 +748,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * Requires server 1.3.0 or later.
    *
-   * @param failures The entries, 1 to 100, each for a different job.
+   * @param failures The entries, 1 to 1000 (100 before 1.10.0), each for a different job.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
@@ -758,7 +758,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun failJobs(failures: kotlin.collections.List<JobFailure>, ): JobResults =
     failJobs(FailJobsRequest(failures = failures, ))
 
-  /** Fail up to 100 attempts, using a request object. */
+  /** Fail up to 1000 attempts, using a request object. */
   suspend fun failJobs(request: FailJobsRequest): JobResults =
     transport.carry(Call(JobResults::class.java, "POST", "/v1/jobs/fail")
       .body(filled(request)))

@@ -40,7 +40,7 @@ public final class JobClaimer implements Claimer {
     List<PendingClaim> claims = requests.stream().map(PendingClaim::new).toList();
     addHeldJobs(tx, claims.stream().filter(claim -> claim.request().requestId() != null).toList());
     Map<Group, List<PendingClaim>> groups = claims.stream().filter(PendingClaim::isEmpty)
-        .collect(groupingBy(claim -> new Group(claim.request().queues(), claim.request().maxJobs()), LinkedHashMap::new, toList()));
+        .collect(groupingBy(claim -> new Group(claim.request().queues(), claim.request().maxJobsNow()), LinkedHashMap::new, toList()));
     List<SettledJob> settled = groups.isEmpty() ? List.of() : writes.settleBeforeClaim(tx);
     claimNewJobs(tx, groups);
     return new Result(claims.stream().map(PendingClaim::jobs).toList(), settled);

@@ -48,6 +48,11 @@ public record Claiming(
     return Arrays.asList(holder, requestId);
   }
 
+  /** Returns {@code maxJobs}, or fewer while the server is low on memory. */
+  public int maxJobsNow() {
+    return memory.roomForRows(maxJobs);
+  }
+
   /** What the payloads that one statement claims may have together, which are all in memory at once. */
   public long payloadBytesMax() {
     return memory.room(PAYLOAD_BYTES_MAX);

@@ -52,7 +52,11 @@ import org.slf4j.LoggerFactory;
 public final class BatchWriter {
   private static final Logger LOG = LoggerFactory.getLogger(BatchWriter.class);
   private static final WriteResult RETRY_ALONE = new RetryAlone();
-  private static final int CALLS_MAX = 128;
+  /** A report of 1,000 small results fits in one transaction. */
+  private static final int WEIGHT_MAX = 1_024;
+  /** Limits a batch to about 8 MiB of data, or to claims for about 12,000 jobs. */
+  private static final int BYTES_PER_WEIGHT = 8 * 1024;
+  private static final int CLAIMED_JOBS_PER_WEIGHT = 12;
   /** Below this many jobs in the first lane, a second lane only makes batches smaller (ADR-0046). */
   private static final int BACKLOG = 64;
   /** Larger calls are written alone, so that they delay no other call. */
@@ -89,6 +93,10 @@ public final class BatchWriter {
     return calls.stream().map(call -> call.bytes() <= BYTES_MAX ? requireNonNullElse(results.next(), RETRY_ALONE) : RETRY_ALONE).toList();
   }
 
+  private static int weight(JobCall call) {
+    return Math.max(1, call instanceof Claiming claim ? claim.maxJobs() / CLAIMED_JOBS_PER_WEIGHT : call.bytes() / BYTES_PER_WEIGHT);
+  }
+
   /** SQLite has a single writer, so only PostgreSQL uses the second lane. */
   private Lane lane() {
     int inFirst = first.jobs.get();
@@ -97,7 +105,8 @@ public final class BatchWriter {
 
   /** Writes one batch at a time. Its load is counted in jobs, because one claim can cost as much as a full batch of completions. */
   private final class Lane {
-    private final Coalescer<JobCall, WriteResult> calls = new Coalescer<>(CALLS_MAX, JobCall::subject, BatchWriter.this::commit);
+    private final Coalescer<JobCall, WriteResult> calls =
+        new Coalescer<>(WEIGHT_MAX, BatchWriter::weight, JobCall::subject, BatchWriter.this::commit);
     private final AtomicInteger jobs = new AtomicInteger();
 
     List<WriteResult> apply(Deadline deadline, List<JobCall> submitted) {

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +27,8 @@ import org.slf4j.LoggerFactory;
 final class Coalescer<C, A> {
   private static final Logger LOG = LoggerFactory.getLogger(Coalescer.class);
 
-  private final int callsMax;
+  private final int weightMax;
+  private final ToIntFunction<C> weight;
   private final Function<C, Object> subject;
   private final BiFunction<Deadline, List<C>, List<A>> work;
   private final Set<Waiting<C, A>> waiting = new LinkedHashSet<>();
@@ -36,12 +38,13 @@ final class Coalescer<C, A> {
   private int inWork;
 
   /**
-   * @param callsMax the most calls that are applied together
+   * @param weightMax a batch is full when its calls weigh this much
    * @param subject what a call is about: two calls about the same are never applied together, and keep their order
    * @param work applies the calls and answers each, in their order, within the deadline of the thread that runs it
    */
-  Coalescer(int callsMax, Function<C, Object> subject, BiFunction<Deadline, List<C>, List<A>> work) {
-    this.callsMax = callsMax;
+  Coalescer(int weightMax, ToIntFunction<C> weight, Function<C, Object> subject, BiFunction<Deadline, List<C>, List<A>> work) {
+    this.weightMax = weightMax;
+    this.weight = weight;
     this.subject = subject;
     this.work = work;
   }
@@ -149,10 +152,12 @@ final class Coalescer<C, A> {
     List<Waiting<C, A>> batch = new ArrayList<>();
     Set<Object> subjects = new HashSet<>();
     synchronized (waiting) {
-      for (Iterator<Waiting<C, A>> each = waiting.iterator(); each.hasNext() && batch.size() < callsMax;) {
+      int batchWeight = 0;
+      for (Iterator<Waiting<C, A>> each = waiting.iterator(); each.hasNext() && batchWeight < weightMax;) {
         Waiting<C, A> candidate = each.next();
         if (subjects.add(subject.apply(candidate.call))) {
           batch.add(candidate);
+          batchWeight += weight.applyAsInt(candidate.call);
           each.remove();
         }
       }

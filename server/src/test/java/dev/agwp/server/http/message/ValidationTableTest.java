@@ -103,7 +103,7 @@ final class ValidationTableTest {
       /v1/jobs/claim; {"queues": ["q"], "worker": "w", "wait_seconds": 61}; wait_seconds
       /v1/jobs/claim; {"queues": ["q"], "worker": "w", "wait_seconds": -1}; wait_seconds
       /v1/jobs/claim; {"queues": ["q"], "worker": "w", "max_jobs": 0}; max_jobs
-      /v1/jobs/claim; {"queues": ["q"], "worker": "w", "max_jobs": 101}; max_jobs
+      /v1/jobs/claim; {"queues": ["q"], "worker": "w", "max_jobs": 1001}; max_jobs
       /v1/jobs/claim; {"queues": ["q"], "worker": "w", "request_id": ""}; request_id
       /v1/jobs/j/heartbeat; {}; worker
       /v1/jobs/j/heartbeat; {"worker": "w", "progress": 101}; progress

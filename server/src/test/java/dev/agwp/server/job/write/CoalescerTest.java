@@ -19,7 +19,7 @@ final class CoalescerTest {
   private final List<List<String>> batches = Collections.synchronizedList(new ArrayList<>());
   private final CountDownLatch firstMayEnd = new CountDownLatch(1);
   // A call is about its first letter; what it is answered is itself in upper case.
-  private final Coalescer<String, String> coalescer = new Coalescer<>(4, call -> call.charAt(0), (deadline, calls) -> work(calls));
+  private final Coalescer<String, String> coalescer = new Coalescer<>(4, call -> 1, call -> call.charAt(0), (deadline, calls) -> work(calls));
 
   @AfterEach
   void stop() {
@@ -29,7 +29,7 @@ final class CoalescerTest {
   @Test
   void a_lone_call_is_applied_at_once_by_its_own_thread() {
     Thread[] worked = new Thread[1];
-    Coalescer<String, String> lone = new Coalescer<>(4, call -> call, (deadline, calls) -> {
+    Coalescer<String, String> lone = new Coalescer<>(4, call -> 1, call -> call, (deadline, calls) -> {
       worked[0] = Thread.currentThread();
       return calls;
     });

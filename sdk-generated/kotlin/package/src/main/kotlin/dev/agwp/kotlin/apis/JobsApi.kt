@@ -83,7 +83,7 @@ interface JobsApi {
 
     /**
      * POST v1/jobs/complete
-     * Complete up to 100 jobs
+     * Complete up to 1000 jobs
      * Applies or rejects each completion independently, as completeJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected. The whole batch is also rejected if an attestation that a queue requires does not match its media type, or names another job or principal. A completion with a &#x60;fencing_token&#x60; is idempotent.
      * Responses:
      *  - 200: The result of each entry in the batch.
@@ -179,7 +179,7 @@ interface JobsApi {
 
     /**
      * POST v1/jobs/fail
-     * Fail up to 100 attempts
+     * Fail up to 1000 attempts
      * Applies or rejects each failure independently, as failJob does. Returns one result per entry, in request order. A rejected entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is rejected.
      * Responses:
      *  - 200: The result of each entry in the batch.
