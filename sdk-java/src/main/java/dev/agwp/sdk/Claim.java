@@ -82,6 +82,11 @@ final class Claim {
     return seconds == null ? Long.MAX_VALUE : TimeUnit.SECONDS.toNanos(seconds) - (System.nanoTime() - receivedNanos);
   }
 
+  /** Returns the time since the worker received the claim. */
+  long ageNanos() {
+    return System.nanoTime() - receivedNanos;
+  }
+
   LogUploader log() {
     return log;
   }

@@ -28,6 +28,7 @@ final class Claims {
   private final Heartbeats heartbeats;
   private final BooleanSupplier claimsNoMore;
   private final ThrottledWarning unreachable = ThrottledWarning.unreachable();
+  private final BatchLimit limit;
   private volatile boolean wasAnswered;
 
   Claims(AgwpClient client, WorkerOptions options, WorkerListener listener, Reports reports, Heartbeats heartbeats,
@@ -38,6 +39,7 @@ final class Claims {
     this.reports = reports;
     this.heartbeats = heartbeats;
     this.claimsNoMore = claimsNoMore;
+    limit = new BatchLimit(options.leaseSeconds());
   }
 
   /**
@@ -47,7 +49,8 @@ final class Claims {
    */
   List<Claim> claim(int jobsMax) throws InterruptedException {
     long sentNanos = System.nanoTime();
-    List<Claim> claims = untilAnswered(request(UUID.randomUUID().toString()).waitSeconds(options.waitSeconds()).maxJobs(jobsMax), sentNanos);
+    ClaimJobRequest request = request(UUID.randomUUID().toString()).waitSeconds(options.waitSeconds()).maxJobs(Math.min(jobsMax, limit.jobs()));
+    List<Claim> claims = untilAnswered(request, sentNanos);
     if (claims.isEmpty()) {
       new CountDownLatch(1).await(sentNanos + EMPTY_CLAIMS_APART_NANOS_MIN - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
@@ -94,6 +97,10 @@ final class Claims {
       } catch (AgwpException problem) {
         if (claimsNoMore.getAsBoolean() || Thread.interrupted()) {
           break;
+        }
+        if (limit.lowerAfter(problem, request.getMaxJobs())) {
+          request.maxJobs(BatchLimit.OF_EVERY_SERVER);
+          continue;
         }
         // A proxy has no route while its servers are replaced; before the first answer the URL is more likely wrong.
         if (!problem.mayPass() && !(wasAnswered && Transport.isPageOfProxy(problem))) {

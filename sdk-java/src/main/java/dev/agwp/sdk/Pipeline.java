@@ -4,10 +4,13 @@ import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Runs the claims of a worker with prefetch or asynchronous completion, in order. A slot is a thread that runs claims until none is waiting. Slots
@@ -16,7 +19,7 @@ import java.util.function.Consumer;
 @NullMarked
 final class Pipeline {
   private final int concurrency;
-  private final int prefetch;
+  private final Prefetch prefetch;
   private final Executor threads;
   private final Consumer<Claim> work;
   private final Queue<Claim> waiting = new ArrayDeque<>();
@@ -25,23 +28,40 @@ final class Pipeline {
   private boolean slotStarting;
   private boolean stopped;
 
-  Pipeline(int concurrency, int prefetch, Executor threads, Consumer<Claim> work) {
+  /** How far a worker claims ahead. Called with the pipeline's monitor held. */
+  interface Prefetch {
+    /** Returns how many claims may be running or waiting beyond the concurrency. It is negative while too many reports are pending. */
+    int jobs();
+
+    /** Returns the room, at least 1, that is worth a request. */
+    default int minClaim() {
+      return 1;
+    }
+  }
+
+  Pipeline(int concurrency, Prefetch prefetch, Executor threads, Consumer<Claim> work) {
     this.concurrency = concurrency;
     this.prefetch = prefetch;
     this.threads = threads;
     this.work = work;
   }
 
-  /** Waits until the worker may hold another claim. */
-  synchronized void awaitRoom() throws InterruptedException {
-    while (room() < 1) {
+  /** Waits until the worker may hold more claims, and returns how many. */
+  synchronized int awaitRoom() throws InterruptedException {
+    int room = room();
+    for (; room < prefetch.minClaim(); room = room()) {
       wait();
     }
+    return room;
   }
 
-  /** Returns how many more claims the worker may hold. */
-  synchronized int room() {
-    return concurrency + prefetch - busySlots - waiting.size();
+  private int room() {
+    return concurrency + prefetch.jobs() - busySlots - waiting.size();
+  }
+
+  /** Notifies the pipeline that {@link Prefetch#jobs} may have grown. */
+  synchronized void prefetchChanged() {
+    notifyAll();
   }
 
   /** Queues claims. Returns those that nothing would run, because the pipeline has no slot and can start none. */
@@ -61,6 +81,15 @@ final class Pipeline {
     List<Claim> unstarted = List.copyOf(waiting);
     waiting.clear();
     return unstarted;
+  }
+
+  /** Removes the waiting claims that match, and passes each to an action that must not block. Does nothing after {@link #stop}. */
+  synchronized void removeWaiting(Predicate<Claim> matches, Consumer<Claim> action) {
+    Map<Boolean, List<Claim>> byMatch = waiting.stream().collect(Collectors.partitioningBy(claim -> !stopped && matches.test(claim)));
+    waiting.clear();
+    waiting.addAll(byMatch.getOrDefault(false, List.of()));
+    byMatch.getOrDefault(true, List.of()).forEach(action);
+    notifyAll();
   }
 
   // Called with the monitor held.

@@ -11,17 +11,27 @@ import java.util.function.Supplier;
 final class ReportQueue {
   private final int limit;
   private final Semaphore permits;
+  private final Runnable onEnded;
 
-  ReportQueue(int limit) {
+  /** @param onEnded runs after each report has left the queue */
+  ReportQueue(int limit, Runnable onEnded) {
     this.limit = limit;
     this.permits = new Semaphore(limit);
+    this.onEnded = onEnded;
+  }
+
+  int pending() {
+    return limit - permits.availablePermits();
   }
 
   /** Starts a report when there is room. An interrupt does not end the wait, because the report must still be sent. */
   @SuppressWarnings("FutureReturnValueIgnored") // A report notifies the listener of its own result.
   void start(Supplier<CompletableFuture<Void>> report) {
     permits.acquireUninterruptibly();
-    CompletableFuture.completedFuture(report).thenCompose(Supplier::get).whenComplete((result, failure) -> permits.release());
+    CompletableFuture.completedFuture(report).thenCompose(Supplier::get).whenComplete((result, failure) -> {
+      permits.release();
+      onEnded.run();
+    });
   }
 
   /** Waits until no report is pending, or until the deadline of {@link System#nanoTime}. */

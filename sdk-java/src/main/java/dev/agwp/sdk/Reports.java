@@ -38,6 +38,7 @@ final class Reports {
   private static final Duration FREE_KEY_TIMEOUT = Duration.ofSeconds(5);
   /** A report with more evidence than this makes no others wait for it; 100 with less fit in a call. */
   private static final int SHARED_BYTES_MAX = 16 * 1024;
+  private static final int UTF8_BYTES_PER_CHAR_MAX = 3;
   private static final ObjectMapper JSON = ApiClient.createDefaultObjectMapper();
 
   enum Result { TAKEN, LOST, UNKNOWN }
@@ -85,9 +86,7 @@ final class Reports {
     // The next handler may reuse the result map before this report is sent.
     Outcome snapshot = outcome.snapshot();
     CompleteJobRequest request = snapshot.completion();
-    CompletableFuture<Job> firstTry = request == null || isLarge(request) ? CompletableFuture.completedFuture(null)
-        : completions
-            .submit(new JobCompletion().jobId(claim.job().getJobId()).completion(request.worker(claim.label()).fencingToken(claim.fencingToken())));
+    CompletableFuture<Job> firstTry = request == null ? CompletableFuture.completedFuture(null) : submitIfSmall(claim, request);
     return firstTry.exceptionally(failed -> null).thenCompose(job -> {
       if (job == null) {
         return CompletableFuture.supplyAsync(() -> report(claim, snapshot, null), reporters)
@@ -96,6 +95,13 @@ final class Reports {
       claim.end();
       return CompletableFuture.completedFuture(new Report(Result.TAKEN, outcome, job));
     });
+  }
+
+  private CompletableFuture<Job> submitIfSmall(Claim claim, CompleteJobRequest request) {
+    request.worker(claim.label()).fencingToken(claim.fencingToken());
+    int evidence = evidenceBytes(request);
+    return evidence > SHARED_BYTES_MAX ? CompletableFuture.completedFuture(null)
+        : completions.submit(new JobCompletion().jobId(claim.job().getJobId()).completion(request), evidence + textBytes(request));
   }
 
   private Report reportRefusal(Claim claim, Outcome refusal, ClaimNext next) {
@@ -118,25 +124,36 @@ final class Reports {
     request.worker(claim.label()).fencingToken(claim.fencingToken());
     String digest = request.getAttestation() == null ? null : "sha256:" + sha256(request.getAttestation().getBody());
     JobCompletion completion = new JobCompletion().jobId(claim.job().getJobId()).completion(request);
-    return outcomeKnown(claim, () -> isLarge(request) ? client.completeJob(completion.getJobId(), request) : completions.send(completion),
+    int evidence = evidenceBytes(request);
+    return outcomeKnown(claim,
+        () -> evidence > SHARED_BYTES_MAX ? client.completeJob(completion.getJobId(), request)
+            : completions.send(completion, evidence + textBytes(request)),
         now -> JobState.SUCCEEDED.equals(now.getState()) && isOfHolder(claim, now)
             && request.getOutcome().getValue().equals(now.getOutcome()) && Objects.equals(digest, now.getAttestationDigest()));
   }
 
-  private static boolean isLarge(CompleteJobRequest request) {
+  private static int textBytes(CompleteJobRequest request) {
+    return textBytes(request.getSummary()) + textBytes(request.getLogUrl());
+  }
+
+  private static int textBytes(String text) {
+    return text == null ? 0 : UTF8_BYTES_PER_CHAR_MAX * text.length();
+  }
+
+  private static int evidenceBytes(CompleteJobRequest request) {
     int attestation = request.getAttestation() == null ? 0 : request.getAttestation().getBody().length;
     try {
-      return attestation + (request.getResult() == null ? 0 : JSON.writeValueAsBytes(request.getResult()).length) > SHARED_BYTES_MAX;
+      return attestation + (request.getResult() == null ? 0 : JSON.writeValueAsBytes(request.getResult()).length);
     } catch (JsonProcessingException unwritable) {
       // The others could not be written with it either.
-      return true;
+      return Integer.MAX_VALUE;
     }
   }
 
   private Known fail(Claim claim, FailJobRequest request) {
     request.worker(claim.label()).fencingToken(claim.fencingToken());
     JobFailure failure = new JobFailure().jobId(claim.job().getJobId()).failure(request);
-    return outcomeKnown(claim, () -> failures.send(failure),
+    return outcomeKnown(claim, () -> failures.send(failure, textBytes(request.getReason()) + textBytes(request.getMessage())),
         now -> !JobState.CLAIMED.equals(now.getState()) && now.getAttempts().equals(claim.job().getAttempts())
             && now.getLastError() != null && request.getReason().equals(now.getLastError().getReason()));
   }

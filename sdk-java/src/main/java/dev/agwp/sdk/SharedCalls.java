@@ -19,7 +19,8 @@ import java.util.function.Function;
  * @param <R> a report with the id of its job
  */
 final class SharedCalls<R> {
-  private static final int PER_CALL_MAX = 100;
+  /** A call with more reports than every server accepts stays well below the server's body limit. */
+  private static final int LARGE_CALL_BYTES_MAX = 1024 * 1024;
   /** Doubled for each further call under way: a server that is slow since it has much to do gets fewer and fuller ones. */
   private static final long WAIT_MS_MAX = 10;
   private static final int DOUBLED_MAX = 6;
@@ -28,13 +29,14 @@ final class SharedCalls<R> {
   private final Function<R, Job> one;
   private final Function<List<R>, List<JobResult>> many;
   private final CallsForMany callsForMany;
+  private final BatchLimit limit;
   // Threads of their own, so that a handler which is interrupted breaks no call off. Not shut down: a handler may outlive its worker.
   private final ExecutorService senders = Executors.newCachedThreadPool(Threads.named("agwp-report"));
   private final List<Waiting<R>> waiting = new ArrayList<>();
   private int sending;
 
   /** @param answer null for a report that is to be sent alone */
-  private record Waiting<R>(R report, CompletableFuture<Job> answer) {}
+  private record Waiting<R>(R report, int bytes, CompletableFuture<Job> answer) {}
 
   /**
    * @param one sends a report alone
@@ -44,27 +46,32 @@ final class SharedCalls<R> {
     this.one = one;
     this.many = many;
     callsForMany = new CallsForMany(leaseSeconds);
+    limit = new BatchLimit(leaseSeconds);
   }
 
   /** Answers and throws as the call for one does. */
-  Job send(R report) {
-    Job job = shared(report);
+  Job send(R report, int bytes) {
+    Job job = shared(report, bytes);
     return job != null ? job : one.apply(report);
   }
 
-  /** Adds a report to the next call without waiting. The future's value is null if the report was not sent and must be sent alone. */
-  CompletableFuture<Job> submit(R report) {
+  /**
+   * Adds a report to the next call without waiting. The future's value is null if the report was not sent and must be sent alone.
+   *
+   * @param bytes the approximate size of the report's variable parts
+   */
+  CompletableFuture<Job> submit(R report, int bytes) {
     if (!callsForMany.areTried()) {
       return CompletableFuture.completedFuture(null);
     }
-    Waiting<R> mine = new Waiting<>(report, new CompletableFuture<>());
+    Waiting<R> mine = new Waiting<>(report, bytes, new CompletableFuture<>());
     add(mine);
     return mine.answer();
   }
 
-  private Job shared(R report) {
+  private Job shared(R report, int bytes) {
     try {
-      return submit(report).join();
+      return submit(report, bytes).join();
     } catch (CompletionException failed) {
       throw (AgwpException) failed.getCause();
     }
@@ -109,7 +116,12 @@ final class SharedCalls<R> {
   }
 
   private synchronized List<Waiting<R>> next() {
-    List<Waiting<R>> longest = waiting.subList(0, Math.min(PER_CALL_MAX, waiting.size()));
+    int maxCount = Math.min(limit.jobs(), waiting.size());
+    int count = 0;
+    for (int bytes = 0; count < maxCount && (count < BatchLimit.OF_EVERY_SERVER || bytes < LARGE_CALL_BYTES_MAX); count++) {
+      bytes += waiting.get(count).bytes();
+    }
+    List<Waiting<R>> longest = waiting.subList(0, count);
     List<Waiting<R>> next = List.copyOf(longest);
     longest.clear();
     if (!waiting.isEmpty()) {
@@ -138,6 +150,10 @@ final class SharedCalls<R> {
     } catch (AgwpException failed) {
       if (reports.size() == 1 || failed.mayPass()) {
         reports.forEach(each -> each.answer().completeExceptionally(failed));
+      } else if (limit.lowerAfter(failed, reports.size())) {
+        for (int from = 0; from < reports.size(); from += BatchLimit.OF_EVERY_SERVER) {
+          sendTogether(reports.subList(from, Math.min(reports.size(), from + BatchLimit.OF_EVERY_SERVER)));
+        }
       } else {
         // For the fault of one of them, or by a server before release 1.3.0.
         callsForMany.refused(failed);

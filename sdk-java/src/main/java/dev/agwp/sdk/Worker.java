@@ -37,6 +37,8 @@ public final class Worker implements AutoCloseable {
   private final ExecutorService handlers;
   private final Pipeline pipeline;
   private final ReportQueue reportQueue;
+  /** Null without {@link Builder#adaptiveBatching}. */
+  private final @Nullable AdaptivePrefetch adaptive;
   private final ExecutorService releasers = Executors.newFixedThreadPool(CONCURRENT_RELEASES, Threads.named("agwp-release"));
   private final CountDownLatch ended = new CountDownLatch(1);
   private final CountDownLatch hasClosed = new CountDownLatch(1);
@@ -50,12 +52,32 @@ public final class Worker implements AutoCloseable {
     Reports reports = new Reports(client, options.leaseSeconds());
     heartbeats = new Heartbeats(client, options.leaseSeconds());
     claims = new Claims(client, options, guarded, reports, heartbeats, this::claimsNoMore);
-    attempts = new Attempts(handler, options, guarded, claims, reports, this::claimsNoMore, () -> paused);
+    AdaptiveWindow window = new AdaptiveWindow(options.concurrency(), System::nanoTime);
+    attempts = new Attempts(options.adaptiveBatching() ? timed(handler, window) : handler, options, guarded, claims, reports, this::claimsNoMore,
+        () -> paused);
     slots = new Semaphore(options.concurrency());
     handlers = Threads.forHandlers();
-    reportQueue = new ReportQueue(options.maxPendingReports());
-    pipeline = new Pipeline(options.concurrency(), options.prefetch(), handlers,
-        claim -> attempts.workOnPrefetched(claim, options.maxPendingReports() > 0 ? reportQueue : null));
+    reportQueue = new ReportQueue(options.reportQueueSize(), this::reportEnded);
+    adaptive = options.adaptiveBatching() ? new AdaptivePrefetch(window, reportQueue) : null;
+    pipeline = new Pipeline(options.concurrency(), adaptive == null ? options::prefetch : adaptive, handlers,
+        claim -> attempts.workOnPrefetched(claim, options.reportQueueSize() > 0 ? reportQueue : null));
+  }
+
+  private static JobHandler timed(JobHandler handler, AdaptiveWindow window) {
+    return job -> {
+      long startNanos = System.nanoTime();
+      try {
+        return handler.run(job);
+      } finally {
+        window.handlerRan(System.nanoTime() - startNanos);
+      }
+    };
+  }
+
+  private void reportEnded() {
+    if (adaptive != null) {
+      pipeline.prefetchChanged();
+    }
   }
 
   /**
@@ -80,6 +102,7 @@ public final class Worker implements AutoCloseable {
     private int concurrency = 1;
     private int prefetch;
     private int maxPendingReports;
+    private boolean adaptiveBatching;
     private int maxAbandonedHandlers;
     private boolean logStackTraces = true;
     private Duration grace = Duration.ofSeconds(10);
@@ -108,6 +131,19 @@ public final class Worker implements AutoCloseable {
     /** How many jobs run at once, each on a thread of its own. 1..1000. Defaults to 1. */
     public Builder concurrency(int jobs) {
       concurrency = jobs;
+      return this;
+    }
+
+    /**
+     * Sizes {@link #prefetch} and {@link #maxPendingReports} from the measured duration of the handlers, and cannot be combined with them. Off by
+     * default. The worker claims about 0.1 s of work ahead, at most 1,000 jobs, and nothing if the handlers are slow. A job that has waited for a
+     * second, or for a tenth of its timeout, is released without using an attempt.
+     *
+     * <p>If the process is killed, each job that it held uses an attempt: up to 3,000 more than the concurrency. {@link Worker#runOne()} ignores this
+     * option.
+     */
+    public Builder adaptiveBatching() {
+      adaptiveBatching = true;
       return this;
     }
 
@@ -179,7 +215,7 @@ public final class Worker implements AutoCloseable {
     public Worker handler(JobHandler handler) {
       return new Worker(client,
           new WorkerOptions(label, queues, leaseSeconds, waitSeconds, concurrency, grace, cleanupTimeout, requireFencing, prefetch,
-              maxPendingReports, logStackTraces, maxAbandonedHandlers),
+              maxPendingReports, logStackTraces, maxAbandonedHandlers, adaptiveBatching),
           handler, listener);
     }
   }
@@ -205,10 +241,14 @@ public final class Worker implements AutoCloseable {
       LOG.debug("interrupted; no more jobs will be claimed");
     } finally {
       pipeline.stop();
-      pipeline.removeWaiting().forEach(claim -> releasers.execute(() -> attempts.release(claim)));
+      pipeline.removeWaiting().forEach(this::releaseLater);
       releasers.shutdown();
       end();
     }
+  }
+
+  private void releaseLater(Claim unstarted) {
+    releasers.execute(() -> attempts.release(unstarted));
   }
 
   private void claimForFreeSlots() throws InterruptedException {
@@ -217,7 +257,7 @@ public final class Worker implements AutoCloseable {
     int free = 1 + slots.drainPermits();
     int taken = 0;
     try {
-      taken = start(claims.claim(Math.min(free, WorkerOptions.JOBS_PER_CLAIM_MAX)));
+      taken = start(claims.claim(free));
     } finally {
       slots.release(free - taken);
     }
@@ -226,7 +266,11 @@ public final class Worker implements AutoCloseable {
   private void claimForPipeline() throws InterruptedException {
     pipeline.awaitRoom();
     awaitResumed();
-    List<Claim> withoutThread = pipeline.add(claims.claim(Math.min(pipeline.room(), WorkerOptions.JOBS_PER_CLAIM_MAX)));
+    List<Claim> claimed = claims.claim(pipeline.awaitRoom());
+    List<Claim> withoutThread = pipeline.add(claimed);
+    if (adaptive != null) {
+      adaptive.watch(claimed, pipeline, this::releaseLater);
+    }
     withoutThread.forEach(this::handBack);
     if (!withoutThread.isEmpty()) {
       TimeUnit.SECONDS.sleep(PAUSE_WITHOUT_THREADS_SECONDS);

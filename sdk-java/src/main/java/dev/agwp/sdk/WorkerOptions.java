@@ -7,8 +7,7 @@ import java.util.regex.Pattern;
 /** What a {@link Worker} was built with, checked against the contract's limits. */
 record WorkerOptions(
     String label, List<String> queues, int leaseSeconds, int waitSeconds, int concurrency, Duration grace, Duration cleanupTimeout,
-    boolean requireFencing, int prefetch, int maxPendingReports, boolean logStackTraces, int maxAbandonedHandlers) {
-  static final int JOBS_PER_CLAIM_MAX = 100;
+    boolean requireFencing, int prefetch, int maxPendingReports, boolean logStackTraces, int maxAbandonedHandlers, boolean adaptiveBatching) {
   private static final int LEASE_SECONDS_MAX = 86_400;
   private static final int WAIT_SECONDS_MAX = 60;
   private static final int CONCURRENCY_MAX = 1_000;
@@ -29,13 +28,18 @@ record WorkerOptions(
     range("prefetch", prefetch, 0, QUEUED_MAX);
     range("maxPendingReports", maxPendingReports, 0, QUEUED_MAX);
     range("maxAbandonedHandlers", maxAbandonedHandlers, 0, CONCURRENCY_MAX);
+    require(!adaptiveBatching || prefetch + maxPendingReports == 0, "adaptiveBatching replaces prefetch and maxPendingReports; set neither");
     require(!grace.isNegative(), "grace must not be negative, got " + grace);
     require(!cleanupTimeout.isNegative(), "cleanupTimeout must not be negative, got " + cleanupTimeout);
     queues = List.copyOf(queues);
   }
 
   boolean isPipelined() {
-    return prefetch > 0 || maxPendingReports > 0;
+    return prefetch > 0 || reportQueueSize() > 0;
+  }
+
+  int reportQueueSize() {
+    return adaptiveBatching ? concurrency + AdaptiveWindow.WINDOWS_HELD * AdaptiveWindow.MAX_JOBS : maxPendingReports;
   }
 
   private static void range(String name, int value, int min, int max) {

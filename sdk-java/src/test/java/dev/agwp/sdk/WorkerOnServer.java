@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 abstract class WorkerOnServer {
   static final Predicate<Seen> CLAIM = request -> request.line().contains("/claim ");
 
-  private final String queue = SharedServer.aName();
+  final String queue = SharedServer.aName();
   FaultProxy proxy;
   AgwpClient producer;
   private AgwpClient client;

@@ -42,7 +42,7 @@ public record AgwpProperties(
    * @param label Name of this worker, which must differ between instances. Defaults to the application's name and a random suffix.
    * @param queues Queues to claim from. Defaults to every queue that has a handler.
    * @param concurrency Number of jobs that run concurrently.
-   * @param prefetch Number of claimed jobs that may wait for a free handler.
+   * @param adaptiveBatching Whether to claim jobs ahead and report them in batches while the handlers are quick.
    * @param lease How long a claim lasts without a heartbeat, in whole seconds.
    * @param grace How long running handlers may continue at shutdown before they are interrupted.
    * @param cleanupTimeout How long shutdown waits for interrupted handlers.
@@ -53,7 +53,7 @@ public record AgwpProperties(
       @Nullable String label,
       @DefaultValue List<String> queues,
       @DefaultValue("1") int concurrency,
-      @DefaultValue("0") int prefetch,
+      boolean adaptiveBatching,
       @DefaultValue("60s") @DurationUnit(ChronoUnit.SECONDS) Duration lease,
       @DefaultValue("10s") @DurationUnit(ChronoUnit.SECONDS) Duration grace,
       @DefaultValue("30s") @DurationUnit(ChronoUnit.SECONDS) Duration cleanupTimeout,

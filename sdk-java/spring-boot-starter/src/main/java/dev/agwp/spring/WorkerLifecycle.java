@@ -40,9 +40,10 @@ final class WorkerLifecycle implements SmartLifecycle {
     if (queues.isEmpty()) {
       return;
     }
-    Worker started = Worker.builder(client, label, queues).concurrency(properties.concurrency()).prefetch(properties.prefetch())
+    Worker.Builder builder = Worker.builder(client, label, queues).concurrency(properties.concurrency())
         .leaseSeconds(Math.toIntExact(properties.lease().toSeconds())).grace(properties.grace()).cleanupTimeout(properties.cleanupTimeout())
-        .listener(listener).handler(router);
+        .listener(listener);
+    Worker started = (properties.adaptiveBatching() ? builder.adaptiveBatching() : builder).handler(router);
     failure = null;
     worker = started;
     Thread thread = new Thread(started::run, "agwp-worker");
