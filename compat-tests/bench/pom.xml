@@ -16,11 +16,10 @@
     <bench.classes>${project.build.directory}/classes</bench.classes>
     <async-profiler.version>4.6</async-profiler.version>
     <db-scheduler.version>16.12.0</db-scheduler.version>
-    <jobrunr.version>8.7.0</jobrunr.version>
   </properties>
 
   <dependencies>
-    <!-- The runnable server with all it brings: its HTTP stack is measured with a no-op resource, and its drivers and pool serve the rest. -->
+    <!-- The runnable server supplies picocli, the JDBC drivers and the connection pool. -->
     <dependency>
       <groupId>dev.agwp</groupId>
       <artifactId>agwp-server-runnable</artifactId>
@@ -55,22 +54,7 @@
       <artifactId>async-profiler</artifactId>
       <version>${async-profiler.version}</version>
     </dependency>
-    <!-- What plain Jersey reads and writes JSON with. -->
-    <dependency>
-      <groupId>org.glassfish.jersey.media</groupId>
-      <artifactId>jersey-media-json-jackson</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>org.glassfish.jersey.core</groupId>
-          <artifactId>jersey-common</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.fasterxml.jackson.core</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- Peers that live in the JVM of their workers. -->
+    <!-- The only peer that runs in the benchmark's JVM. -->
     <dependency>
       <groupId>com.github.kagkarlsson</groupId>
       <artifactId>db-scheduler</artifactId>
@@ -81,11 +65,6 @@
           <artifactId>slf4j-api</artifactId>
         </exclusion>
       </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.jobrunr</groupId>
-      <artifactId>jobrunr</artifactId>
-      <version>${jobrunr.version}</version>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

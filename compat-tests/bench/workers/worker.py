@@ -8,10 +8,8 @@ from typing import Any
 
 import agwp
 
-server, queue, prefetch, max_pending_reports, callers, warm_up_jobs, jobs, statement = sys.argv[1:]
-evidence = agwp.Attestation(media_type="application/vnd.in-toto+json", body=statement.encode()) if statement else None
-# The 1.8.0 SDK does not have these options.
-options: dict[str, Any] = {name: int(value) for name, value in [("prefetch", prefetch), ("max_pending_reports", max_pending_reports)] if int(value)}
+server, queue, prefetch, max_pending_reports, callers, warm_up_jobs, jobs = sys.argv[1:]
+options: dict[str, Any] = {"prefetch": int(prefetch), "max_pending_reports": int(max_pending_reports)}
 
 
 class Stopwatch(agwp.WorkerListener):
@@ -29,14 +27,13 @@ class Stopwatch(agwp.WorkerListener):
             self._reported += 1
             if self._reported == self._start_after:
                 self._start = time.perf_counter()
-                print("BEGUN", flush=True)
             elif self._reported == self._start_after + self._count:
                 seconds = time.perf_counter() - self._start
                 print(f"RESULT Python {platform.python_version()}: {self._count} {seconds}", flush=True)
 
 
 def pass_at_once(job: agwp.ClaimedJob) -> agwp.Outcome:
-    return agwp.Outcome.passed(attestation=evidence)
+    return agwp.Outcome.passed()
 
 
 with agwp.Client(server) as client:

@@ -1,4 +1,4 @@
-// River: its own client with as many workers as there are callers, by default, fetching as often as it can, or as in `river bench`.
+// River: its own client with as many workers as there are callers, fetching as often as it can, or as in `river bench`.
 package main
 
 import (

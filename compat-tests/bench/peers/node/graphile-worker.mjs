@@ -1,8 +1,8 @@
-// graphile-worker: its own pool of workers, by default or with what its documentation gives for throughput.
+// graphile-worker: its own pool of workers, with what its documentation gives for throughput.
 import { Logger, makeWorkerUtils, run } from 'graphile-worker';
 import { versionOf } from './version.mjs';
 
-const [mode, url, callers, warmUpJobs, jobs, payload] = process.argv.slice(2);
+const [url, callers, warmUpJobs, jobs, payload] = process.argv.slice(2);
 const TUNED = { localQueue: { size: 500 }, completeJobBatchDelay: 0, failJobBatchDelay: 0 };
 const JOBS_PER_INSERT = 1000;
 
@@ -18,7 +18,7 @@ const warmedUp = counted(Number(warmUpJobs));
 const handled = counted(Number(jobs));
 const runner = await run({
   preset: {
-    worker: { connectionString: url, concurrentJobs: Number(callers), maxPoolSize: Number(callers) + 1, logger, ...(mode === 'tuned' ? TUNED : {}) },
+    worker: { connectionString: url, concurrentJobs: Number(callers), maxPoolSize: Number(callers) + 1, logger, ...TUNED },
   },
   noHandleSignals: true,
   taskList: {

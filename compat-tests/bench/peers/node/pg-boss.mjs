@@ -1,9 +1,10 @@
-// pg-boss: callers that fetch jobs and complete them, one or many at a time.
+// pg-boss: callers that fetch jobs and complete them, 100 at a time.
 import { PgBoss } from 'pg-boss';
 import { versionOf } from './version.mjs';
 
-const [size, url, callers, warmUpJobs, jobs, payload] = process.argv.slice(2);
+const [url, callers, warmUpJobs, jobs, payload] = process.argv.slice(2);
 const JOBS_PER_INSERT = 1000;
+const BATCH_SIZE = 100;
 
 const boss = new PgBoss({ connectionString: url, max: Number(callers), supervise: false, schedule: false });
 boss.on('error', (failed) => {
@@ -26,7 +27,7 @@ async function workOff(queue, count) {
   let ended = 0;
   const caller = async () => {
     while (ended < count) {
-      const claimed = await boss.fetch(queue, { batchSize: Number(size) });
+      const claimed = await boss.fetch(queue, { batchSize: BATCH_SIZE });
       if (claimed.length > 0) {
         await boss.complete(
           queue,

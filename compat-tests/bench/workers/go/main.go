@@ -15,17 +15,14 @@ import (
 )
 
 func main() {
-	server, queue, statement := os.Args[1], os.Args[2], os.Args[8]
+	server, queue := os.Args[1], os.Args[2]
 	prefetch, maxPendingReports := number(os.Args[3]), number(os.Args[4])
 	callers, warmUpJobs, jobs := number(os.Args[5]), number(os.Args[6]), number(os.Args[7])
 	client, err := agwp.NewClient(server)
 	check(err)
 	worker, err := agwp.NewWorker(client, "w1", []string{queue},
 		func(context.Context, *agwp.ClaimedJob) (agwp.Outcome, error) {
-			if statement == "" {
-				return agwp.Passed(""), nil
-			}
-			return agwp.Passed("").WithAttestation("application/vnd.in-toto+json", []byte(statement)), nil
+			return agwp.Passed(""), nil
 		},
 		agwp.WithConcurrency(callers),
 		agwp.WithPrefetch(prefetch),
@@ -42,7 +39,6 @@ func stopwatch(startAfter, count int64) func(agwp.Job, agwp.Outcome) {
 		switch reported.Add(1) {
 		case startAfter:
 			start.Store(time.Now().UnixNano())
-			fmt.Println("BEGUN")
 		case startAfter + count:
 			seconds := float64(time.Now().UnixNano()-start.Load()) / 1e9
 			fmt.Printf("RESULT %s: %d %f\n", runtime.Version(), count, seconds)

@@ -1,15 +1,14 @@
 package dev.agwp.bench;
 
-import dev.agwp.bench.measure.Contender.NotOffered;
+import dev.agwp.bench.measure.Contender;
 import dev.agwp.bench.measure.Folders;
 import dev.agwp.bench.measure.Postgres;
 import dev.agwp.bench.measure.Row;
 import dev.agwp.bench.measure.Spread;
-import dev.agwp.bench.measure.WarmUp;
+import dev.agwp.bench.measure.Timing;
 import dev.agwp.bench.probe.Probe;
 import dev.agwp.bench.report.Machine;
 import dev.agwp.bench.report.Report;
-import dev.agwp.bench.report.Results;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,58 +17,44 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Measures AGWP and what a user would pick instead, in one run: round after round, each contender once a round. */
-@Command(name = "run", mixinStandardHelpOptions = true, sortOptions = false, subcommands = {Compare.class, Soak.class, Overload.class},
-    description = "Measures AGWP and what a user would pick instead; the report is target/bench.md, .json and .svg.")
+@Command(name = "run", mixinStandardHelpOptions = true, sortOptions = false, subcommands = {Compare.class, Soak.class},
+    description = "Measures AGWP and other job queues. The report is target/bench.md, and the chart target/bench.svg.")
 public final class Bench implements Callable<Integer> {
-  private static final int SAMPLES = 300;
-  private static final int QUICK_SAMPLES = 40;
-  /** Tells how fast a contender is that is a new process each time. */
-  private static final int FIRST_LOOK_SECONDS = 1;
-
-  @Option(names = "--rounds", paramLabel = "N", defaultValue = "2", description = "Rounds that count (default: ${DEFAULT-VALUE}).")
+  @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "Rounds of throughput measurements (default: ${DEFAULT-VALUE}).")
   private int rounds;
 
-  @Option(names = "--seconds", paramLabel = "N", defaultValue = "20",
-      description = "How long a row is measured in each round at least (default: ${DEFAULT-VALUE}).")
+  @Option(names = "--seconds", paramLabel = "N", defaultValue = "4", description = "Duration of each measurement (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
-  @Option(names = "--only", paramLabel = "NAME", split = ",",
-      description = "Only rows whose id, and figures whose name, starts so, as agwp,floor-64,a waiting claim; else all but flat.")
-  private List<String> only = List.of();
-
-  @Option(names = "--warm-up-seconds", paramLabel = "N", defaultValue = "180",
-      description = "How long each row is warmed up at most (default: ${DEFAULT-VALUE}).")
+  @Option(names = "--warm-up-seconds", paramLabel = "N", defaultValue = "10", description = "Warm-up of each row (default: ${DEFAULT-VALUE}).")
   private int warmUpSeconds;
 
-  @Option(names = "--minutes", paramLabel = "N", defaultValue = "120",
-      description = "Begin nothing more after so long; what was measured until then is told (default: ${DEFAULT-VALUE}).")
-  private int minutes;
+  @Option(names = "--only", paramLabel = "PREFIX", split = ",", description = "Run only the measurements whose names start with a prefix.")
+  private List<String> only = List.of();
 
-  @Option(names = "--bloat-minutes", paramLabel = "N", defaultValue = "60",
-      description = "How long jobs go through at full speed before flat-bloated is measured (default: ${DEFAULT-VALUE}).")
-  private int bloatMinutes;
-
-  @Option(names = "--quick", description = "One round of a second a row: shows that all works, not how fast.")
+  @Option(names = "--quick", description = "Check the set-up with one round of one second. The figures are meaningless.")
   private boolean quick;
 
-  @Option(names = "--list", description = "Print what can be measured and measure nothing.")
+  @Option(names = "--list", description = "Print the names of the measurements, and exit.")
   private boolean list;
 
-  @Option(names = "--server", paramLabel = "JAR", required = true, hidden = true)
-  private Path server;
+  @Option(names = "--server", paramLabel = "JAR", description = "The agwp-server.jar to measure (default: the checkout's).")
+  private Path server = Path.of("../../server/target/agwp-server.jar").toAbsolutePath();
 
-  @Option(names = "--sdk", paramLabel = "JAR", required = true, hidden = true)
-  private Path sdk;
+  @Option(names = "--sdk", paramLabel = "JAR", description = "The ag-worker.jar to measure (default: the checkout's).")
+  private Path sdk = Path.of("../../sdk-java/target/ag-worker.jar").toAbsolutePath();
 
-  @Option(names = "--earlier", paramLabel = "JAR", hidden = true)
-  private Path earlier;
+  @Option(names = "--start-up-against", paramLabel = "JAR", description = "Also time the start-up of this agwp-server.jar, in turns.")
+  private Optional<Path> otherServer = Optional.empty();
 
   @Option(names = "--commit", defaultValue = "unknown", hidden = true)
   private String commit;
@@ -77,8 +62,8 @@ public final class Bench implements Callable<Integer> {
   @Option(names = "--called-from", paramLabel = "FOLDER", defaultValue = ".", hidden = true)
   private Path calledFrom;
 
-  private Results results;
-  private long end;
+  private final Report report = new Report();
+  private boolean failed;
 
   public static void main(String[] args) {
     System.exit(new CommandLine(new Bench()).execute(args));
@@ -92,30 +77,26 @@ public final class Bench implements Callable<Integer> {
       warmUpSeconds = 1;
     }
     Files.createDirectories(Folders.SCRATCH);
-    boolean allRan;
-    try (Postgres postgres = Postgres.start(); Roster roster = new Roster(postgres, server, sdk, earlier, Duration.ofMinutes(bloatMinutes))) {
-      List<Row> rows = roster.rows().stream().filter(row -> isWanted(row.id())).toList();
-      List<Probe> probes = roster.probes().stream().filter(probe -> isWanted(probe.name())).toList();
+    List<Path> jars = Stream.concat(Stream.of(server), otherServer.stream()).map(this::named).toList();
+    try (Postgres postgres = Postgres.start(); Roster roster = new Roster(postgres, jars, named(sdk), quick)) {
+      List<Row> rows = roster.rows.stream().filter(row -> isWanted(row.id())).toList();
+      List<Probe> probes = roster.probes.stream().filter(probe -> isWanted(probe.name())).toList();
       if (list) {
         rows.forEach(row -> System.out.println(row.id()));
         probes.forEach(probe -> System.out.println(probe.name()));
         return 0;
       }
       if (rows.isEmpty() && probes.isEmpty()) {
-        throw new CommandLine.ParameterException(new CommandLine(this), "nothing measured begins with " + String.join(" or ", only));
+        throw new CommandLine.ParameterException(new CommandLine(this), "no measurement starts with " + String.join(" or ", only));
       }
-      results = new Results(rows);
-      end = System.nanoTime() + TimeUnit.MINUTES.toNanos(minutes);
-      allRan = measure(rows, probes);
-      Machine machine = Machine.here(postgres, commit);
-      new Report(machine, rounds, results).write();
+      measure(rows, probes, new Timing(seconds, Duration.ofSeconds(warmUpSeconds)));
+      System.out.println(report.write(Machine.here(postgres, commit), rounds));
     }
-    System.out.println(Files.readString(Folders.TARGET.resolve("bench.md")));
-    return allRan ? 0 : 1;
+    return failed ? 1 : 0;
   }
 
   Path server() {
-    return server;
+    return named(server);
   }
 
   String commit() {
@@ -128,81 +109,59 @@ public final class Bench implements Callable<Integer> {
   }
 
   private boolean isWanted(String id) {
-    return only.isEmpty() ? !id.startsWith(Row.FLAT) : only.stream().anyMatch(id::startsWith);
+    return only.isEmpty() || only.stream().anyMatch(id::startsWith);
   }
 
-  /** Whether nothing failed; what this machine does not have is no failure. */
-  private boolean measure(List<Row> rows, List<Probe> probes) throws InterruptedException {
-    boolean allRan = true;
-    for (int round = 0; round <= rounds; round++) {
-      System.out.println(round == 0 ? "Warming up" : "Round " + round + " of " + rounds);
-      // Every other round in reverse: nobody is always measured after the same one.
-      List<Row> order = new ArrayList<>(rows);
-      if (round % 2 == 1) {
-        Collections.reverse(order);
-      }
+  private void measure(List<Row> rows, List<Probe> probes, Timing timing) throws InterruptedException {
+    for (Row row : rows) {
+      attempt(row.id(), () -> {
+        row.warmUp(timing);
+        return "is warm";
+      });
+    }
+    List<Row> order = new ArrayList<>(rows);
+    for (int round = 0; round < rounds; round++) {
       for (Row row : order) {
-        allRan &= attempt(row.id(), round, counts -> measure(row, counts));
+        attempt(row.id(), () -> {
+          double perSecond = row.run(timing).perSecond();
+          report.add(row, perSecond);
+          return Spread.shown(perSecond) + " jobs/s";
+        });
       }
-      for (Probe probe : probes) {
-        allRan &= attempt(probe.name(), round, counts -> measure(probe, counts));
-      }
+      // No row always follows the same row.
+      Collections.reverse(order);
     }
-    return allRan;
+    for (Probe probe : probes) {
+      attempt(probe.name(), () -> {
+        Map<String, Double> figures = probe.figures().measure(timing);
+        report.add(probe.name(), figures);
+        return Report.shown(figures);
+      });
+    }
   }
 
-  private void measure(Row row, boolean counts) throws IOException, SQLException, InterruptedException {
-    if (!counts) {
-      warmUp(row);
+  /** A missing toolchain is not a failure. After a skip or a failure, the measurement is not attempted again. */
+  private void attempt(String name, Measuring measuring) throws InterruptedException {
+    if (report.isOut(name)) {
       return;
     }
-    double perSecond = row.run(seconds).perSecond();
-    System.out.printf("  %-24s %10s jobs/s%n", row.id(), Spread.shown(perSecond));
-    results.add(row, perSecond);
-  }
-
-  private void warmUp(Row row) throws IOException, SQLException, InterruptedException {
-    if (row.contender().keepsWarm()) {
-      WarmUp.run(Duration.ofSeconds(warmUpSeconds), span -> row.run(span).perSecond());
-    } else {
-      row.run(FIRST_LOOK_SECONDS);
-    }
-    System.out.printf("  %-24s is warm%n", row.id());
-  }
-
-  private void measure(Probe probe, boolean counts) throws IOException, SQLException, InterruptedException {
-    if (!counts) {
-      probe.warmUp(Duration.ofSeconds(warmUpSeconds));
-      return;
-    }
-    var figures = probe.run(quick ? QUICK_SAMPLES : SAMPLES);
-    System.out.printf("  %s %s%n", probe.name(), figures);
-    results.add(probe, figures);
-  }
-
-  private boolean attempt(String what, int round, Measuring measuring) throws InterruptedException {
-    if (results.isOut(what)) {
-      return true;
-    }
-    if (System.nanoTime() > end) {
-      results.notMeasured(what, "from round " + round + " on there was no time, after " + minutes + " minutes");
-      return true;
-    }
+    long start = System.nanoTime();
+    String result;
     try {
-      measuring.run(round > 0);
-      return true;
-    } catch (NotOffered missing) {
-      System.out.printf("  %-24s skipped: %s%n", what, missing.getMessage());
-      results.notMeasured(what, "skipped, " + missing.getMessage());
-      return true;
-    } catch (IOException | SQLException failed) {
-      System.out.printf("  %-24s FAILED: %s%n", what, failed);
-      results.notMeasured(what, "failed, " + failed);
-      return false;
+      result = measuring.run();
+    } catch (Contender.NotOffered missing) {
+      result = "skipped, " + missing.getMessage();
+      report.notMeasured(name, result);
+    } catch (IOException | SQLException failure) {
+      result = "failed, " + failure;
+      report.notMeasured(name, result);
+      failed = true;
     }
+    System.out.printf("%-30s %s (%.0f s)%n", name, result, (System.nanoTime() - start) / 1e9);
   }
 
   private interface Measuring {
-    void run(boolean counts) throws IOException, SQLException, InterruptedException;
+    /** Returns the result for the progress output. */
+    String run() throws IOException, SQLException, InterruptedException;
   }
 }

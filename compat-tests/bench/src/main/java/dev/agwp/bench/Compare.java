@@ -1,14 +1,14 @@
 package dev.agwp.bench;
 
 import dev.agwp.bench.measure.Folders;
-import dev.agwp.bench.measure.Pace;
 import dev.agwp.bench.measure.Postgres;
+import dev.agwp.bench.measure.Row;
 import dev.agwp.bench.measure.Spread;
-import dev.agwp.bench.measure.WarmUp;
+import dev.agwp.bench.measure.Timing;
 import dev.agwp.bench.probe.Cost;
 import dev.agwp.bench.product.Agwp;
-import dev.agwp.bench.product.Load;
-import dev.agwp.bench.product.OnPostgres;
+import dev.agwp.bench.product.HttpClaims;
+import dev.agwp.bench.product.Storage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,8 +28,6 @@ import picocli.CommandLine.ParentCommand;
 @Command(name = "compare", mixinStandardHelpOptions = true, sortOptions = false,
     description = "Compares builds of the server by the processor time of a job, in turns; peers are neither built nor run.")
 final class Compare implements Callable<Integer> {
-  private static final List<Load> LOADS = List.of(Load.ONE_AT_A_TIME, Load.MANY_AT_ONCE);
-
   @ParentCommand
   private Bench bench;
 
@@ -47,11 +45,8 @@ final class Compare implements Callable<Integer> {
       description = "How long each build is warmed up at most before each kind of load (default: ${DEFAULT-VALUE}).")
   private int warmUpSeconds;
 
-  @Option(names = "--index-last", description = "Run agwp-server index for the last build: with one jar twice, what the indexes cost.")
-  private boolean indexLast;
-
   /** A build and what its turns have cost. */
-  private record Build(Path jar, Agwp server, Pace pace, List<Cost> turns) {
+  private record Build(Path jar, Row row, int jobs, List<Cost> turns) {
     Spread spread(ToDoubleFunction<Cost> part) {
       return new Spread(turns.stream().map(part::applyAsDouble).toList());
     }
@@ -64,14 +59,10 @@ final class Compare implements Callable<Integer> {
     try (Postgres postgres = Postgres.start()) {
       try {
         for (Path jar : jars) {
-          servers.add(new Agwp("agwp-compared-" + servers.size(), bench.named(jar), new OnPostgres(postgres)));
+          servers.add(new Agwp("agwp-compared-" + servers.size(), bench.named(jar), Storage.on(postgres)));
         }
-        if (indexLast) {
-          servers.get(servers.size() - 1).index();
-        }
-        for (Load load : LOADS) {
-          print(load, compare(load, servers, postgres));
-        }
+        print(compare(servers.stream().map(HttpClaims::single).toList(), postgres));
+        print(compare(servers.stream().map(HttpClaims::batches).toList(), postgres));
       } finally {
         servers.forEach(Agwp::close);
       }
@@ -79,17 +70,16 @@ final class Compare implements Callable<Integer> {
     return 0;
   }
 
-  private List<Build> compare(Load load, List<Agwp> servers, Postgres postgres) throws IOException, SQLException, InterruptedException {
+  private List<Build> compare(List<Row> rows, Postgres postgres) throws IOException, SQLException, InterruptedException {
     List<Build> builds = new ArrayList<>();
-    for (Agwp server : servers) {
-      Build build = new Build(jars.get(builds.size()), server, new Pace(), new ArrayList<>());
-      WarmUp.run(Duration.ofSeconds(warmUpSeconds), span -> turn(span, build, load, postgres).perSecond());
-      builds.add(build);
+    for (Row row : rows) {
+      int jobs = row.run(new Timing(seconds, Duration.ofSeconds(warmUpSeconds))).jobs();
+      builds.add(new Build(jars.get(builds.size()), row, jobs, new ArrayList<>()));
     }
     List<Build> order = new ArrayList<>(builds);
     for (int round = 0; round < rounds; round++) {
       for (Build build : order) {
-        build.turns().add(turn(seconds, build, load, postgres));
+        build.turns().add(Cost.of(build.row(), build.jobs(), postgres));
       }
       // Nobody is always measured after the same one.
       Collections.reverse(order);
@@ -97,12 +87,8 @@ final class Compare implements Callable<Integer> {
     return builds;
   }
 
-  private static Cost turn(double seconds, Build build, Load load, Postgres postgres) throws IOException, SQLException, InterruptedException {
-    return build.pace().lasting(seconds, jobs -> Cost.of(jobs, build.server(), postgres, load));
-  }
-
-  private static void print(Load load, List<Build> builds) {
-    System.out.println("\n| " + load.says() + " | server, µs a job | to the first | PostgreSQL, µs a job | to the first | jobs/s |");
+  private static void print(List<Build> builds) {
+    System.out.println("\n| " + builds.get(0).row().id() + " | server, µs a job | to the first | PostgreSQL, µs a job | to the first | jobs/s |");
     System.out.println("| --- | --- | ---: | --- | ---: | ---: |");
     Build first = builds.get(0);
     for (Build build : builds) {

@@ -1,16 +1,13 @@
 package dev.agwp.bench;
 
-import dev.agwp.bench.measure.Callers;
 import dev.agwp.bench.measure.Folders;
 import dev.agwp.bench.measure.Postgres;
 import dev.agwp.bench.product.Agwp;
 import dev.agwp.bench.product.Claimed;
-import dev.agwp.bench.product.HttpCaller;
 import dev.agwp.bench.product.HttpClaims;
+import dev.agwp.bench.product.HttpWorker;
 import dev.agwp.bench.product.LeanHttp;
-import dev.agwp.bench.product.OnPostgres;
-import dev.agwp.bench.product.Way;
-import dev.agwp.bench.report.Curves;
+import dev.agwp.bench.product.Storage;
 import dev.agwp.bench.report.Machine;
 import java.io.IOException;
 import java.net.URI;
@@ -29,7 +26,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.ToDoubleFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -38,7 +34,7 @@ import picocli.CommandLine.ParentCommand;
 
 /** Whether size and latency level out while jobs go through as fast as they can and are removed some minutes after they ended. */
 @Command(name = "soak", mixinStandardHelpOptions = true, sortOptions = false,
-    description = "Has jobs go through at full speed for long, with retention; the report is target/soak.md and .svg.")
+    description = "Has jobs go through at full speed for long, with retention; the report is target/soak.md.")
 final class Soak implements Callable<Integer> {
   private static final int CALLERS = 16;
   private static final int JOBS_AT_ONCE = 10_000;
@@ -58,9 +54,6 @@ final class Soak implements Callable<Integer> {
       description = "How long jobs, and events of the audit log, are kept (default: ${DEFAULT-VALUE}).")
   private int retainMinutes;
 
-  @Option(names = "--sqlite", description = "On SQLite instead of PostgreSQL.")
-  private boolean sqlite;
-
   /**
    * What a minute was like.
    *
@@ -76,18 +69,13 @@ final class Soak implements Callable<Integer> {
     String kept = retainMinutes + "m";
     List<Minute> all = new ArrayList<>();
     try (Postgres postgres = Postgres.start();
-        Agwp server = new Agwp("agwp-soaked", bench.server(), sqlite ? new Roster.OnSqlite() : new OnPostgres(postgres),
+        Agwp server = new Agwp("agwp-soaked", bench.server(), Storage.on(postgres),
             "--retain-succeeded", kept, "--retain-audit", kept, "--audit-key", key().toString())) {
       for (int i = 1; i <= minutes; i++) {
         Minute minute = minute(server);
         all.add(minute);
         System.out.println(line(i, minute));
         Files.writeString(Folders.TARGET.resolve("soak.md"), table(all, postgres));
-        Files.writeString(Folders.TARGET.resolve("soak.svg"), Curves.of(List.of(
-            new Curves.Curve("Megabytes of the database", values(all, Minute::megabytes)),
-            new Curves.Curve("Jobs a second", values(all, Minute::jobsPerSecond)),
-            new Curves.Curve("A lone claim or completion beside them: half are answered in, ms", values(all, Minute::middleMs)),
-            new Curves.Curve("99 of 100 are answered in, ms", values(all, Minute::mostMs)))));
       }
     }
     return 0;
@@ -112,10 +100,9 @@ final class Soak implements Callable<Integer> {
       Future<List<Double>> calls = alone.submit(() -> loneCalls(uri, end));
       int jobs = 0;
       while (System.nanoTime() < end) {
-        String queue = HttpClaims.nextQueue();
-        server.enqueue(queue, JOBS_AT_ONCE);
-        jobs += Callers.run(JOBS_AT_ONCE, CALLERS,
-            number -> Way.MANY_A_CLAIM_COMPLETED_AT_ONCE.caller(HttpCaller.Client.LEAN.connect(uri), queue, "w" + number)).jobs();
+        String queue = Agwp.nextQueue();
+        server.enqueue(queue, JOBS_AT_ONCE, Agwp.JOBS_PER_ENQUEUE, 1);
+        jobs += new HttpClaims(server, HttpClaims.BATCH).drain(queue, JOBS_AT_ONCE, CALLERS).jobs();
       }
       double seconds = (System.nanoTime() - start) / 1e9;
       List<Double> ms = calls.get();
@@ -131,7 +118,7 @@ final class Soak implements Callable<Integer> {
   private static List<Double> loneCalls(URI uri, long end) throws IOException {
     List<Double> ms = new ArrayList<>();
     try (LeanHttp http = new LeanHttp(uri)) {
-      Way.Connection worker = new Way.Connection(http, "alone", "w1");
+      HttpWorker worker = new HttpWorker(http, "alone", "w1");
       while (System.nanoTime() < end && ms.size() < CALLS_A_MINUTE) {
         http.post("/v1/jobs", Agwp.enqueueing("alone"));
         long start = System.nanoTime();
@@ -153,15 +140,11 @@ final class Soak implements Callable<Integer> {
     }
   }
 
-  private static List<Double> values(List<Minute> all, ToDoubleFunction<Minute> value) {
-    return all.stream().map(value::applyAsDouble).toList();
-  }
-
   private String table(List<Minute> all, Postgres postgres) throws SQLException, IOException {
     Machine machine = Machine.here(postgres, bench.commit());
     StringBuilder table = new StringBuilder("`compat-tests/bench/run soak --minutes " + minutes + " --retain-minutes " + retainMinutes
-        + (sqlite ? " --sqlite" : "") + "`\n\n" + machine.commit() + " on " + machine.hardware() + ", " + machine.java() + ", "
-        + (sqlite ? "SQLite" : machine.database()) + "\n\n"
+        + "`\n\n" + machine.commit() + " on " + machine.hardware() + ", " + machine.java() + ", "
+        + machine.database() + "\n\n"
         + "| minute | jobs/s | MB | lone call p50, ms | p99, ms |\n| ---: | ---: | ---: | ---: | ---: |\n");
     for (int i = 0; i < all.size(); i++) {
       table.append(line(i + 1, all.get(i))).append('\n');

@@ -9,6 +9,8 @@ public final class Pace {
   private static final double PER_SECOND_AT_FIRST = 200;
   /** One that gets a little faster lasts as long, too. */
   private static final double SPARE = 1.1;
+  /** The shortest run that counts, as a share of the requested time. Repeating a slightly short run would double its cost. */
+  private static final double ENOUGH = 0.75;
 
   private double perSecond = PER_SECOND_AT_FIRST;
 
@@ -24,13 +26,13 @@ public final class Pace {
     T of(int jobs) throws IOException, SQLException, InterruptedException;
   }
 
-  /** The first run that takes at least so long; one that was too fast for it is done again with more jobs. */
+  /** The first run that takes about so long; one that was too fast for it is done again with more jobs. */
   public <T extends Timed> T lasting(double seconds, Run<T> run) throws IOException, SQLException, InterruptedException {
     T did;
     do {
       did = run.of((int) Math.ceil(perSecond * seconds * SPARE));
       perSecond = did.perSecond();
-    } while (did.seconds() < seconds);
+    } while (did.seconds() < seconds * ENOUGH);
     return did;
   }
 }

@@ -43,10 +43,6 @@ public final class Postgres implements AutoCloseable {
     return "PostgreSQL " + ask("show server_version");
   }
 
-  int port() {
-    return process.getPort();
-  }
-
   /** Of all its processes, since each connection has one; also of those that have ended, as the ones that vacuum do. */
   Duration processorTime() throws SQLException, IOException {
     ProcessHandle postmaster = postmaster();
@@ -55,7 +51,7 @@ public final class Postgres implements AutoCloseable {
         .reduce(ProcessorTime.usedByEndedChildrenOf(String.valueOf(postmaster.pid())), Duration::plus);
   }
 
-  public ProcessHandle postmaster() throws SQLException {
+  private ProcessHandle postmaster() throws SQLException {
     return ProcessHandle.of(Long.parseLong(ask("select split_part(pg_read_file('postmaster.pid'), e'\\n', 1)"))).orElseThrow();
   }
 
@@ -108,10 +104,6 @@ public final class Postgres implements AutoCloseable {
 
     private Database(String name) {
       this.name = name;
-    }
-
-    String name() {
-      return name;
     }
 
     public String jdbcUrl() {

@@ -6,21 +6,19 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 
-/** What the processors did until now for a server, for PostgreSQL and for the load, which is this process. */
-public record ProcessorTime(Duration server, Duration database, Duration load) {
+/** What the processors did until now for a server and for PostgreSQL. */
+public record ProcessorTime(Duration server, Duration database) {
   /** Fields of /proc/PID/stat, counted from the one after the name. */
   private static final int CHILDREN_USER = 13;
   private static final int CHILDREN_SYSTEM = 14;
-  /** Of the first line of /proc/stat. */
-  private static final int STEAL = 8;
   private static final int MILLIS_PER_TICK = 10;
 
   public static ProcessorTime now(long serverPid, Postgres postgres) throws IOException, SQLException {
-    return new ProcessorTime(used(ProcessHandle.of(serverPid).orElseThrow()), postgres.processorTime(), used(ProcessHandle.current()));
+    return new ProcessorTime(used(ProcessHandle.of(serverPid).orElseThrow()), postgres.processorTime());
   }
 
   public ProcessorTime since(ProcessorTime start) {
-    return new ProcessorTime(server.minus(start.server), database.minus(start.database), load.minus(start.load));
+    return new ProcessorTime(server.minus(start.server), database.minus(start.database));
   }
 
   /** What Linux adds to a process when it takes note that a child has ended; elsewhere nothing is known of it. */
@@ -32,12 +30,6 @@ public record ProcessorTime(Duration server, Duration database, Duration load) {
     // The name, in brackets, may hold spaces.
     String[] fields = Files.readString(stat).replaceFirst(".*\\) ", "").split(" ");
     return Duration.ofMillis((Long.parseLong(fields[CHILDREN_USER]) + Long.parseLong(fields[CHILDREN_SYSTEM])) * MILLIS_PER_TICK);
-  }
-
-  /** What the host of a virtual machine gave to others while this one had work, as Linux tells it; elsewhere nothing is known of it. */
-  public static Duration stolen() throws IOException {
-    Path stat = Path.of("/proc/stat");
-    return Duration.ofMillis(Files.exists(stat) ? Long.parseLong(Files.readAllLines(stat).get(0).split(" +")[STEAL]) * MILLIS_PER_TICK : 0);
   }
 
   public static Duration used(ProcessHandle process) {

@@ -3,7 +3,6 @@ package dev.agwp.bench.measure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,7 +12,6 @@ public final class QueueProgram {
   private static final int WARM_UP_JOBS_MIN = 500;
   private static final int JOBS_PER_WARM_UP_JOB = 4;
   private static final String RESULT = "RESULT ";
-  private static final String BEGUN = "BEGUN";
 
   private final String name;
   private final Path built;
@@ -50,38 +48,21 @@ public final class QueueProgram {
     return Math.max(WARM_UP_JOBS_MIN, jobs / JOBS_PER_WARM_UP_JOB);
   }
 
-  /** Looks on at a program that says when the jobs that count have begun. */
-  public interface Watch {
-    Span begins(long pid) throws IOException, SQLException;
-  }
-
-  /** The time of the jobs that count. The program still runs when it ends. */
-  public interface Span {
-    void ends(Contender.Result result) throws IOException, SQLException;
-  }
-
   /**
    * @param where the queue is
    * @param last what the program needs to know beside that and the numbers
-   * @param watch null for none
    */
-  public Contender.Result run(List<String> where, int callers, int jobs, String last, Watch watch) throws IOException, SQLException {
+  public Contender.Result run(List<String> where, int callers, int jobs, String... last) throws IOException {
     List<String> whole = new ArrayList<>(command);
     whole.addAll(where);
-    whole.addAll(List.of(Integer.toString(callers), Integer.toString(warmUpJobs(jobs)), Integer.toString(jobs), last));
+    whole.addAll(List.of(Integer.toString(callers), Integer.toString(warmUpJobs(jobs)), Integer.toString(jobs)));
+    whole.addAll(List.of(last));
     try (ChildProcess program = ChildProcess.start(name.replaceAll("\\W+", "-"), whole).endAfter(RUN_SECONDS_MAX)) {
-      Span span = result -> {};
-      if (watch != null) {
-        program.lineWith(BEGUN);
-        span = watch.begins(program.pid());
-      }
       // RESULT <name and version>: <jobs> <seconds>
       String[] said = program.lineWith(RESULT).substring(RESULT.length()).split(": ");
       version = said[0];
       String[] measured = said[1].split(" ");
-      Contender.Result result = new Contender.Result(Integer.parseInt(measured[0]), Double.parseDouble(measured[1]));
-      span.ends(result);
-      return result;
+      return new Contender.Result(Integer.parseInt(measured[0]), Double.parseDouble(measured[1]));
     }
   }
 }

@@ -8,7 +8,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** The statements beside this class, one file each. Their parameters are named for pgbench; JDBC takes them in order. */
+/** The statements beside this class, one file each. */
 public final class Sql {
   private Sql() {}
 
@@ -18,10 +18,6 @@ public final class Sql {
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
-  }
-
-  public static String positional(String file) {
-    return named(file).replaceAll(":[a-z]\\w*", "?");
   }
 
   public static void run(Connection connection, String file) throws SQLException {

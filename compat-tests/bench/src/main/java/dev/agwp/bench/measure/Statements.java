@@ -18,8 +18,6 @@ public final class Statements {
   private static final int TEXT_CHARS = 60;
 
   private final Map<String, Double> micros = new LinkedHashMap<>();
-  private long executions;
-  private double writtenAheadBytes;
 
   private Statements() {}
 
@@ -31,8 +29,6 @@ public final class Statements {
         ResultSet rows = question.executeQuery()) {
       while (rows.next()) {
         statements.micros.merge(nameOf(rows.getString("query")), rows.getDouble("micros"), Double::sum);
-        statements.executions += rows.getLong("calls");
-        statements.writtenAheadBytes += rows.getDouble("wal_bytes");
       }
     }
     return statements;
@@ -56,14 +52,5 @@ public final class Statements {
         .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
         .forEach(statement -> dearestFirst.put(statement.getKey(), statement.getValue()));
     return dearestFirst;
-  }
-
-  public long executions() {
-    return executions;
-  }
-
-  /** What they put into the write-ahead log. */
-  public double writtenAheadBytes() {
-    return writtenAheadBytes;
   }
 }

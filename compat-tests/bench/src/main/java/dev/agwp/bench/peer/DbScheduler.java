@@ -7,7 +7,6 @@ import com.github.kagkarlsson.scheduler.task.helper.Tasks;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.agwp.bench.measure.Contender;
 import dev.agwp.bench.measure.Postgres;
-import dev.agwp.bench.measure.Programs;
 import dev.agwp.bench.measure.Sql;
 import dev.agwp.bench.product.Agwp;
 import java.io.IOException;
@@ -21,6 +20,8 @@ import java.util.stream.IntStream;
 public final class DbScheduler implements Contender {
   private static final double LOWER_LIMIT_PER_THREAD = 1.0;
   private static final double UPPER_LIMIT_PER_THREAD = 4.0;
+  /** For polling and heartbeats. */
+  private static final int EXTRA_CONNECTIONS = 4;
 
   private final Postgres postgres;
 
@@ -35,13 +36,20 @@ public final class DbScheduler implements Contender {
 
   @Override
   public String version() {
-    return Programs.jarOf(Scheduler.class);
+    return Scheduler.class.getProtectionDomain().getCodeSource().getLocation().getPath().replaceFirst(".*/(.*)-(\\d.*)\\.jar", "$1 $2");
+  }
+
+  private static HikariDataSource pool(Postgres.Database database, int workers) {
+    HikariDataSource pool = new HikariDataSource();
+    pool.setJdbcUrl(database.jdbcUrl());
+    pool.setMaximumPoolSize(workers + EXTRA_CONNECTIONS);
+    return pool;
   }
 
   @Override
   public Result run(int jobs, int callers) throws IOException, SQLException, InterruptedException {
     try (Postgres.Database database = postgres.create();
-        HikariDataSource pool = Pools.open(database, callers);
+        HikariDataSource pool = pool(database, callers);
         Connection watching = database.connect()) {
       Sql.run(watching, "db-scheduler-schema.sql");
       EndedJobs ended = new EndedJobs(jobs, watching, "db-scheduler-left.sql");

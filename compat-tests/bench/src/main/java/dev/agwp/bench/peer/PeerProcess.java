@@ -19,9 +19,8 @@ public final class PeerProcess implements Contender {
     this.program = program;
   }
 
-  public static PeerProcess node(Postgres postgres, String name, String script, String mode) {
-    return new PeerProcess(postgres,
-        new QueueProgram(name, Path.of("peers/node/node_modules"), "Node.js", List.of("node", "peers/node/" + script, mode)));
+  public static PeerProcess node(Postgres postgres, String name, String script) {
+    return new PeerProcess(postgres, new QueueProgram(name, Path.of("peers/node/node_modules"), "Node.js", List.of("node", "peers/node/" + script)));
   }
 
   public static PeerProcess river(Postgres postgres, String name, String mode) {
@@ -47,7 +46,7 @@ public final class PeerProcess implements Contender {
   public Result run(int jobs, int callers) throws IOException, SQLException, InterruptedException {
     program.checkBuilt();
     try (Postgres.Database database = postgres.create()) {
-      return program.run(List.of(database.url()), callers, jobs, Agwp.PAYLOAD, null);
+      return program.run(List.of(database.url()), callers, jobs, Agwp.PAYLOAD);
     }
   }
 }

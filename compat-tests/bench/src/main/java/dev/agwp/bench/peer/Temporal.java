@@ -57,7 +57,7 @@ public final class Temporal implements Contender {
     try (ChildProcess server = ChildProcess.start("temporal-server", command(port))) {
       // The server prints its version, then its address, when it is ready.
       serverVersion = server.lineWith("(Server ").replaceFirst(".*\\(Server ([\\w.]+).*", "Temporal $1");
-      return worker.run(List.of(LOOPBACK + ":" + port), callers, jobs, Agwp.PAYLOAD, pid -> result -> {});
+      return worker.run(List.of(LOOPBACK + ":" + port), callers, jobs, Agwp.PAYLOAD);
     }
   }
 

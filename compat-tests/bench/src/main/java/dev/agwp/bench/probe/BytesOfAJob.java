@@ -1,27 +1,27 @@
 package dev.agwp.bench.probe;
 
 import dev.agwp.bench.measure.Sql;
+import dev.agwp.bench.measure.Timing;
 import dev.agwp.bench.product.Agwp;
 import dev.agwp.bench.product.Claimed;
+import dev.agwp.bench.product.HttpClaims;
+import dev.agwp.bench.product.HttpWorker;
 import dev.agwp.bench.product.LeanHttp;
-import dev.agwp.bench.product.Way;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** By how much a database grows with each job that has ended, by table with its indexes, where what is dead is vacuumed in time. */
-public record BytesOfAJob(String where, Supplier<Agwp> started) implements Probe {
+/** By how much a database grows with each job that has ended, including indexes, where what is dead is vacuumed in time. */
+public record BytesOfAJob(Supplier<Agwp> started) implements Probe.Figures {
   private static final Pattern BYTES = Pattern.compile("(?m)^agwp_database_bytes\\{table=\"(job|attestation|audit_event|all)\"} (\\S+)$");
   private static final int JOBS_A_ROUND = 1_000;
   private static final int ROUNDS_BEFORE = 3;
@@ -38,44 +38,28 @@ public record BytesOfAJob(String where, Supplier<Agwp> started) implements Probe
       "package is reproducible","upgrade from the last release"],"warnedTests":["documentation links"],"failedTests":[]}}""";
 
   @Override
-  public String name() {
-    return "bytes a job, " + where;
-  }
-
-  /** Sizes are the same cold. */
-  @Override
-  public void warmUp(Duration atMost) {}
-
-  @Override
-  public Map<String, Double> run(int samples) throws IOException, SQLException {
+  public Map<String, Double> measure(Timing timing) throws IOException, SQLException, InterruptedException {
     try (Agwp server = started.get(); LeanHttp http = new LeanHttp(server.uri())) {
-      Map<String, Double> before = bytesAfter(ROUNDS_BEFORE, server, http);
-      Map<String, Double> figures = bytesAfter(ROUNDS, server, http);
-      figures.replaceAll((table, bytes) -> (bytes - before.get(table)) / (ROUNDS * JOBS_A_ROUND));
-      figures.put("all", figures.values().stream().mapToDouble(Double::doubleValue).sum());
-      return figures;
+      double before = bytesAfter(ROUNDS_BEFORE, server, http);
+      return Map.of("bytes", (bytesAfter(ROUNDS, server, http) - before) / (ROUNDS * JOBS_A_ROUND));
     }
   }
 
-  private static Map<String, Double> bytesAfter(int rounds, Agwp server, LeanHttp http) throws IOException, SQLException {
-    Way.Connection worker = new Way.Connection(http, "validate", "w1");
+  private static double bytesAfter(int rounds, Agwp server, LeanHttp http) throws IOException, SQLException, InterruptedException {
+    HttpWorker worker = new HttpWorker(http, "validate", "w1");
     for (int i = 0; i < rounds; i++) {
-      server.enqueue(worker.queue(), JOBS_A_ROUND);
-      for (List<Claimed> jobs = worker.claim(Way.JOBS_PER_CLAIM); !jobs.isEmpty(); jobs = worker.claim(Way.JOBS_PER_CLAIM)) {
+      server.enqueue(worker.queue(), JOBS_A_ROUND, JOBS_A_ROUND, 1);
+      for (List<Claimed> jobs = worker.claim(HttpClaims.BATCH); !jobs.isEmpty(); jobs = worker.claim(HttpClaims.BATCH)) {
         worker.completeAll(jobs, BytesOfAJob::attestation);
       }
-      if (server.jdbcUrl().startsWith("jdbc:postgresql:")) {
+      if (server.onPostgres()) {
         try (Connection connection = DriverManager.getConnection(server.jdbcUrl())) {
           Sql.run(connection, "vacuum-postgresql.sql");
         }
       }
     }
-    while (http.get("/v1/audit/head").contains("unsealed_age_seconds")) {
-      Thread.onSpinWait();
-    }
-    Map<String, Double> bytes = new LinkedHashMap<>();
-    BYTES.matcher(http.get("/metrics")).results().forEach(line -> bytes.put(line.group(1), Double.valueOf(line.group(2))));
-    return bytes;
+    server.awaitSealed();
+    return BYTES.matcher(http.get("/metrics")).results().mapToDouble(line -> Double.parseDouble(line.group(2))).sum();
   }
 
   private static String attestation(Claimed job) {

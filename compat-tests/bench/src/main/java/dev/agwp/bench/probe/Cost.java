@@ -1,43 +1,35 @@
 package dev.agwp.bench.probe;
 
 import dev.agwp.bench.measure.Contender;
-import dev.agwp.bench.measure.Pace;
 import dev.agwp.bench.measure.Postgres;
 import dev.agwp.bench.measure.ProcessorTime;
-import dev.agwp.bench.product.Agwp;
+import dev.agwp.bench.measure.Row;
 import dev.agwp.bench.product.HttpClaims;
-import dev.agwp.bench.product.Load;
 import java.io.IOException;
-import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
-/** What jobs that were claimed and completed took of the clock, and each of them of the processors, in microseconds. */
-public record Cost(Contender.Result result, double server, double database, double load) implements Pace.Timed {
-  private static final double NANOS_PER_MICRO = 1_000;
-
-  /** Of so many jobs, which are enqueued before. */
-  public static Cost of(int jobs, Agwp server, Postgres postgres, Load load) throws IOException, SQLException, InterruptedException {
-    URI uri = server.uri();
-    String queue = HttpClaims.nextQueue();
-    server.fill(queue, jobs);
-    ProcessorTime start = ProcessorTime.now(server.pid(), postgres);
-    Contender.Result result = load.run(uri, queue, jobs);
-    ProcessorTime used = ProcessorTime.now(server.pid(), postgres).since(start);
-    return new Cost(result, micros(used.server(), result), micros(used.database(), result), micros(used.load(), result));
+/** The throughput of a row of {@link HttpClaims}, and the CPU time of each job in microseconds. */
+public record Cost(double perSecond, double server, double database) {
+  public static Cost of(Row row, int jobs, Postgres postgres) throws IOException, SQLException, InterruptedException {
+    HttpClaims claims = (HttpClaims) row.contender();
+    String queue = claims.server().fill(jobs);
+    ProcessorTime start = ProcessorTime.now(claims.server().pid(), postgres);
+    Contender.Result result = claims.drain(queue, jobs, row.callers());
+    ProcessorTime used = ProcessorTime.now(claims.server().pid(), postgres).since(start);
+    return new Cost(result.perSecond(), micros(used.server(), jobs), micros(used.database(), jobs));
   }
 
-  private static double micros(Duration all, Contender.Result result) {
-    return all.toNanos() / NANOS_PER_MICRO / result.jobs();
+  static double micros(Duration all, int jobs) {
+    return all.toNanos() / 1e3 / jobs;
   }
 
-  @Override
-  public double seconds() {
-    return result.seconds();
-  }
-
-  @Override
-  public double perSecond() {
-    return result.perSecond();
+  public Map<String, Double> figures() {
+    Map<String, Double> figures = new LinkedHashMap<>();
+    figures.put("PostgreSQL CPU, µs", database);
+    figures.put("server CPU, µs", server);
+    return figures;
   }
 }

@@ -1,41 +1,38 @@
 package dev.agwp.bench.probe;
 
 import dev.agwp.bench.measure.ChildProcess;
+import dev.agwp.bench.measure.Timing;
 import dev.agwp.bench.product.Agwp;
-import dev.agwp.bench.product.HttpClaims;
-import dev.agwp.bench.product.JobServer;
 import dev.agwp.bench.product.LeanHttp;
 import dev.agwp.bench.product.WorkerJvm;
 import dev.agwp.bench.product.WorkerOptions;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.time.Duration;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
 /** The latency of one job in an idle system: from before the enqueue request until the Java worker's listener is notified of the report. */
-public record IdleWorker(String name, JobServer server, WorkerJvm jvm, WorkerOptions options, int concurrency) implements Probe {
+public record IdleWorker(Agwp server, WorkerJvm jvm, WorkerOptions options, int concurrency) implements Probe.Figures {
   /** Time for the worker to return to its long poll. */
   private static final long IDLE_NANOS = 10_000_000;
-  private static final int WARM_UP_JOBS_PER_SECOND = 200;
-  private static final int WARM_UP_JOBS_MAX = 5_000;
+  private static final int WARM_UP_JOBS_PER_SECOND = 100;
+  private static final int SAMPLES_PER_SECOND = 75;
 
   @Override
-  public void warmUp(Duration atMost) throws IOException, SQLException {
-    latencies((int) Math.min(WARM_UP_JOBS_MAX, atMost.toSeconds() * WARM_UP_JOBS_PER_SECOND), 0);
-  }
-
-  @Override
-  public Map<String, Double> run(int samples) throws IOException, SQLException {
+  public Map<String, Double> measure(Timing timing) throws IOException, SQLException, InterruptedException {
+    latencies((int) timing.warmUp().toSeconds() * WARM_UP_JOBS_PER_SECOND, 0);
+    long[] nanos = latencies((int) (timing.seconds() * SAMPLES_PER_SECOND), IDLE_NANOS);
+    Arrays.sort(nanos);
     Map<String, Double> figures = new LinkedHashMap<>();
-    Probes.percentiles("enqueue to reported", latencies(samples, IDLE_NANOS), figures);
+    List.of(50, 99).forEach(percent -> figures.put("p" + percent + ", ms", nanos[nanos.length * percent / 100] / 1e6));
     return figures;
   }
 
-  private long[] latencies(int samples, long idleNanos) throws IOException, SQLException {
-    String queue = HttpClaims.nextQueue();
-    server.fill(queue, 0);
+  private long[] latencies(int samples, long idleNanos) throws IOException, SQLException, InterruptedException {
+    String queue = server.fill(0);
     return jvm.withWorker(server.uri(), queue, concurrency, options, WorkerJvm.ANNOUNCE_EACH_JOB, worker -> {
       long[] nanos = new long[samples];
       try (LeanHttp producer = new LeanHttp(server.uri())) {

@@ -1,192 +1,100 @@
 package dev.agwp.bench.probe;
 
-import dev.agwp.bench.measure.Callers;
 import dev.agwp.bench.measure.Contender;
-import dev.agwp.bench.measure.WarmUp;
+import dev.agwp.bench.measure.Pace;
+import dev.agwp.bench.measure.Row;
+import dev.agwp.bench.measure.Spread;
+import dev.agwp.bench.measure.Sql;
 import dev.agwp.bench.product.Agwp;
-import dev.agwp.bench.product.Claimed;
-import dev.agwp.bench.product.HttpClaims;
-import dev.agwp.bench.product.JobServer;
-import dev.agwp.bench.product.LeanHttp;
-import dev.agwp.bench.product.Way;
-import java.io.IOException;
-import java.net.URI;
+import dev.agwp.bench.product.JvmWorker;
+import dev.agwp.bench.product.Storage;
 import java.nio.file.Path;
-import java.sql.SQLException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.locks.LockSupport;
 
-/** The probes of a server of the product. */
+/** The probes that need no class of their own. */
 public final class Probes {
-  private static final int ENQUEUES_PER_SAMPLE = 10;
-  private static final int STARTS_MAX = 5;
-  /** Between questions whether a claim waits: who asks without a pause leaves no system idle. */
-  private static final long IDLE_NANOS = 20_000_000;
+  private static final Duration COLD = Duration.ofSeconds(5);
+  private static final double MIB = 1024 * 1024;
 
   private Probes() {}
 
-  /** One caller, nobody else: what a claim and a completion take. */
-  public record OneCaller(String name, JobServer server) implements Probe {
-    @Override
-    public Map<String, Double> run(int samples) throws IOException, SQLException {
-      URI uri = server.uri();
-      String queue = HttpClaims.nextQueue();
-      server.fill(queue, samples);
-      long[] claims = new long[samples];
-      long[] completions = new long[samples];
-      try (LeanHttp http = new LeanHttp(uri)) {
-        Way.Connection worker = new Way.Connection(http, queue, "w1");
-        for (int i = 0; i < samples; i++) {
-          long start = System.nanoTime();
-          Claimed job = worker.claim(1).get(0);
-          long claimed = System.nanoTime();
-          worker.complete(job);
-          claims[i] = claimed - start;
-          completions[i] = System.nanoTime() - claimed;
+  /** The median time to readiness on an empty database. If there is a second jar, the two start in turns. */
+  public static Probe.Figures startUp(List<Path> jars, Storage storage, int starts) {
+    return timing -> {
+      List<Spread> seconds = jars.stream().map(jar -> new Spread(new ArrayList<>())).toList();
+      for (int round = 0; round < starts; round++) {
+        for (int turn = 0; turn < jars.size(); turn++) {
+          int jar = (round + turn) % jars.size();
+          try (Agwp server = new Agwp("agwp-starting", jars.get(jar), storage)) {
+            seconds.get(jar).rounds().add(server.secondsToReady());
+          }
         }
       }
       Map<String, Double> figures = new LinkedHashMap<>();
-      percentiles("claim", claims, figures);
-      percentiles("complete", completions, figures);
+      figures.put("time to readiness, s", seconds.get(0).median());
+      if (jars.size() > 1) {
+        figures.put("the other jar, s", seconds.get(1).median());
+        figures.put("ratio", seconds.get(0).to(seconds.get(1)));
+      }
       return figures;
-    }
+    };
   }
 
-  /**
-   * An idle system and one claim that waits: from before the enqueue is sent until the waiting claim is answered.
-   *
-   * @param other takes the jobs: the same server, or a replica of it
-   */
-  public record WaitingClaim(String name, JobServer server, JobServer other) implements Probe {
-    private static final int SAMPLES_PER_WARM_UP = 100;
-
-    @Override
-    public void warmUp(Duration atMost) throws IOException, SQLException, InterruptedException {
-      WarmUp.run(atMost, this::deliveredPerSecond);
-    }
-
-    private double deliveredPerSecond(double seconds) throws IOException, SQLException, InterruptedException {
-      long start = System.nanoTime();
-      int delivered = 0;
-      double took;
-      do {
-        delivered += delivered(SAMPLES_PER_WARM_UP, 0).length;
-        took = (System.nanoTime() - start) / 1e9;
-      } while (took < seconds);
-      return delivered / took;
-    }
-
-    @Override
-    public Map<String, Double> run(int samples) throws IOException, SQLException, InterruptedException {
-      Map<String, Double> figures = new LinkedHashMap<>();
-      percentiles("enqueue to delivered claim", delivered(samples, IDLE_NANOS), figures);
-      return figures;
-    }
-
-    private long[] delivered(int samples, long idleNanos) throws IOException, SQLException, InterruptedException {
-      URI uri = server.uri();
-      String queue = HttpClaims.nextQueue();
-      server.fill(queue, 0);
-      long[] delivered = new long[samples];
-      ExecutorService waiter = Executors.newSingleThreadExecutor();
-      try (LeanHttp waiting = new LeanHttp(uri); LeanHttp watching = new LeanHttp(uri); LeanHttp producer = new LeanHttp(other.uri())) {
-        for (int i = 0; i < samples; i++) {
-          Future<Long> answeredAt = waiter.submit(() -> claimWhenItComes(waiting, queue));
-          awaitWaitingClaim(watching, idleNanos);
-          long enqueued = System.nanoTime();
-          producer.post("/v1/jobs", Agwp.enqueueing(queue));
-          delivered[i] = answeredAt.get() - enqueued;
-        }
-      } catch (ExecutionException failed) {
-        throw new IOException("a waiting claim failed: " + failed.getCause(), failed.getCause());
-      } finally {
-        waiter.shutdownNow();
+  /** The throughput of a new replica with a warm worker. The warm server enqueues, and is idle during the measurement. */
+  public static Probe.Figures cold(Row row, JvmWorker worker, Path jar) {
+    return timing -> {
+      double warm = row.run(timing).perSecond();
+      int jobs = (int) (2 * warm * COLD.toSeconds());
+      String queue = worker.server().fill(jobs);
+      try (Agwp replica = new Agwp("agwp-cold", jar, worker.server()::jdbcUrl)) {
+        int completed = new JvmWorker(worker.label(), replica, worker.jvm(), worker.options()).jobsIn(COLD, queue, row.callers());
+        return relative((double) completed / COLD.toSeconds(), warm, "a warm server");
       }
-      return delivered;
-    }
+    };
+  }
 
-    private static long claimWhenItComes(LeanHttp http, String queue) throws IOException {
-      String answer = http.post("/v1/jobs/claim",
-          "{\"queues\":[\"" + queue + "\"],\"worker\":\"w1\",\"lease_seconds\":60,\"wait_seconds\":30}");
-      long answeredAt = System.nanoTime();
-      if (Claimed.in(answer).isEmpty()) {
-        throw new IOException("the waiting claim was answered with no job");
+  /** The throughput from a queue that holds this many claimable jobs. SQL inserts them, because the API would take much longer. */
+  public static Probe.Figures backlog(Row row, JvmWorker worker, int size) {
+    return timing -> {
+      Contender.Result usual = row.run(timing);
+      String queue = worker.server().fill(0);
+      try (Connection connection = DriverManager.getConnection(worker.server().jdbcUrl());
+          PreparedStatement insert = connection.prepareStatement(Sql.named("backlog-claimable.sql"))) {
+        insert.setString(1, queue);
+        insert.setInt(2, size + usual.jobs());
+        insert.executeUpdate();
+        Sql.run(connection, "settle-postgresql.sql");
       }
-      return answeredAt;
-    }
-
-    private static void awaitWaitingClaim(LeanHttp http, long idleNanos) throws IOException {
-      while (!http.get("/metrics").contains("\nagwp_claims_waiting 1.0")) {
-        LockSupport.parkNanos(idleNanos);
-      }
-    }
+      return relative(worker.drain(queue, usual.jobs(), row.callers(), pid -> result -> {}).perSecond(), usual.perSecond(), "no backlog");
+    };
   }
 
-  /** From the start of the process, on an empty database, until it says that it serves. */
-  public record StartUp(String name, Path jar, Agwp.Storage storage) implements Probe {
-    @Override
-    public Map<String, Double> run(int samples) throws IOException, SQLException {
-      long[] started = new long[Math.min(samples, STARTS_MAX)];
-      for (int i = 0; i < started.length; i++) {
-        try (Agwp server = new Agwp("agwp-starting", jar, storage)) {
-          long start = System.nanoTime();
-          server.uri();
-          started[i] = System.nanoTime() - start;
-        }
-      }
-      Arrays.sort(started);
-      return Map.of("start to serving, ms", started[started.length / 2] / 1e6);
-    }
+  public static Probe.Figures enqueueRate(Agwp server, int batchSize, int producers) {
+    return timing -> {
+      Pace pace = new Pace();
+      Pace.Run<Contender.Result> run = jobs -> server.enqueue(server.fill(0), jobs, batchSize, producers);
+      // The first run warms up.
+      pace.lasting(timing.seconds(), run);
+      return Map.of("jobs/s", pace.lasting(timing.seconds(), run).perSecond());
+    };
   }
 
-  /** Memory that is in use after the load of all the rows before. */
-  public record LiveHeap(String name, Agwp server) implements Probe {
-    private static final double MIB = 1024 * 1024;
-
-    @Override
-    public Map<String, Double> run(int samples) throws IOException, SQLException {
-      return Map.of("live heap, MiB", server.liveHeapBytes() / MIB);
-    }
+  /** The heap in use after the load of the earlier measurements. */
+  public static Probe.Figures liveHeap(Agwp server) {
+    return timing -> Map.of("MiB", server.liveHeapBytes() / MIB);
   }
 
-  /** Producers side by side, a job a request. */
-  public record EnqueueRate(String name, JobServer server, int callers) implements Probe {
-    @Override
-    public Map<String, Double> run(int samples) throws IOException, SQLException, InterruptedException {
-      URI uri = server.uri();
-      String queue = HttpClaims.nextQueue();
-      server.fill(queue, 0);
-      String job = Agwp.enqueueing(queue);
-      Contender.Result result = Callers.run(samples * ENQUEUES_PER_SAMPLE, callers, number -> new Producer(new LeanHttp(uri), job));
-      return Map.of("jobs/s", result.perSecond());
-    }
-  }
-
-  private record Producer(LeanHttp http, String job) implements Callers.Caller {
-    @Override
-    public int step() throws IOException {
-      http.post("/v1/jobs", job);
-      return 1;
-    }
-
-    @Override
-    public void close() throws IOException {
-      http.close();
-    }
-  }
-
-  static void percentiles(String what, long[] nanos, Map<String, Double> figures) {
-    Arrays.sort(nanos);
-    for (int percent : List.of(50, 99)) {
-      figures.put(what + " p" + percent + ", ms", nanos[Math.min(nanos.length - 1, nanos.length * percent / 100)] / 1e6);
-    }
+  private static Map<String, Double> relative(double perSecond, double baseline, String baselineName) {
+    Map<String, Double> figures = new LinkedHashMap<>();
+    figures.put("jobs/s", perSecond);
+    figures.put("ratio to " + baselineName, perSecond / baseline);
+    return figures;
   }
 }

@@ -1,6 +1,7 @@
 package dev.agwp.bench.product;
 
 import dev.agwp.bench.measure.ChildProcess;
+import dev.agwp.bench.measure.Contender;
 import dev.agwp.bench.measure.Sql;
 import java.io.IOException;
 import java.net.URI;
@@ -14,10 +15,16 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 /** The product: its runnable jar on a database, and the messages its callers send. */
-public final class Agwp implements JobServer {
-  private static final int JOBS_PER_ENQUEUE = 1_000;
+public final class Agwp implements AutoCloseable {
+  public static final int JOBS_PER_ENQUEUE = 1_000;
+  private static final int FILLING_PRODUCERS = 3;
+  private static final long READINESS_POLL_NANOS = 1_000_000;
+  private static final long SEAL_POLL_NANOS = 50_000_000;
+  private static final AtomicInteger QUEUES = new AtomicInteger();
   private static final int ATTESTATION_BYTES = 1_024;
   /** An attestation, a real one: what says that it is an in-toto Statement is read. */
   static final String STATEMENT = statement();
@@ -31,14 +38,7 @@ public final class Agwp implements JobServer {
   private ChildProcess process;
   private String jdbcUrl;
   private String firstLine = "";
-
-  /** Makes the database it runs on. */
-  public interface Storage {
-    String create() throws IOException, SQLException;
-
-    /** The file of statements that empties it. */
-    String emptying();
-  }
+  private long nanosToReady;
 
   /** @param options more of {@code serve} */
   public Agwp(String name, Path jar, Storage storage, String... options) {
@@ -58,11 +58,6 @@ public final class Agwp implements JobServer {
     return statement.formatted("a".repeat(ATTESTATION_BYTES - statement.formatted("").length()));
   }
 
-  /** What completes a claimed job, with the token of its claim and an attestation. */
-  public static String completion(String worker, Claimed job) {
-    return completion(worker, job, ATTESTATION);
-  }
-
   /** @param attestation in base64 */
   static String completion(String worker, Claimed job, String attestation) {
     return "{\"worker\":\"" + worker + "\",\"outcome\":\"passed\",\"fencing_token\":" + job.token() + ",\"attestation\":"
@@ -73,7 +68,7 @@ public final class Agwp implements JobServer {
     return "{\"queue\":\"" + queue + "\",\"payload\":" + PAYLOAD + "}";
   }
 
-  @Override
+  /** Starts the server on first use, and waits until it is ready. */
   public URI uri() throws IOException, SQLException {
     if (process == null) {
       jdbcUrl = storage.create();
@@ -84,10 +79,27 @@ public final class Agwp implements JobServer {
       }
       Collections.addAll(command, "-jar", jar.toString(), "serve", "--port", "0", "--db", jdbcUrl);
       Collections.addAll(command, options);
+      long start = System.nanoTime();
       process = ChildProcess.start(name, command);
       firstLine = process.lineWith(" serves ");
+      try (LeanHttp http = new LeanHttp(uri())) {
+        while (!http.succeeds("/readyz")) {
+          LockSupport.parkNanos(READINESS_POLL_NANOS);
+        }
+      }
+      nanosToReady = System.nanoTime() - start;
     }
     return URI.create(firstLine.substring(firstLine.lastIndexOf(' ') + 1));
+  }
+
+  /** The time from the start of the process to the first success of {@code /readyz}. */
+  public double secondsToReady() throws IOException, SQLException {
+    uri();
+    return nanosToReady / 1e9;
+  }
+
+  public boolean onPostgres() {
+    return jdbcUrl.startsWith("jdbc:postgresql:");
   }
 
   /** Known once {@link #uri} was asked for. */
@@ -95,36 +107,12 @@ public final class Agwp implements JobServer {
     return jdbcUrl;
   }
 
-  /** Runs {@code agwp-server index} on its database. */
-  public void index() throws IOException, SQLException {
-    uri();
-    List<String> command = new ArrayList<>(java());
-    Collections.addAll(command, "-jar", jar.toString(), "index", "--db", jdbcUrl);
-    try (ChildProcess indexing = ChildProcess.start("agwp-index", command)) {
-      indexing.lineWith("Jobs are indexed");
-    }
-  }
-
-  /** Starts a relay that sends an outbox to this server and then exits. */
-  public ChildProcess startRelay(String sourceUrl) throws IOException, SQLException {
-    List<String> command = new ArrayList<>(java());
-    Collections.addAll(command, "-jar", jar.toString(), "relay", "--once", "--source", sourceUrl, "--server", uri().toString());
-    return ChildProcess.start("agwp-relay", command);
-  }
-
   /** What its heap holds when all that nobody needs is collected; its last line says so, in bytes. */
   public long liveHeapBytes() throws IOException, SQLException {
     uri();
-    return Long.parseLong(jcmd("Total ", "GC.class_histogram").trim().split("\\s+")[2]);
-  }
-
-  /** Has its JVM do something; answers the line of what that prints which holds this text. */
-  String jcmd(String telling, String... request) throws IOException {
-    List<String> command = new ArrayList<>(
-        List.of(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(), Long.toString(pid())));
-    Collections.addAll(command, request);
-    try (ChildProcess asked = ChildProcess.start("jcmd", command)) {
-      return asked.lineWith(telling);
+    String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+    try (ChildProcess histogram = ChildProcess.start("jcmd", List.of(jcmd, Long.toString(pid()), "GC.class_histogram"))) {
+      return Long.parseLong(histogram.lineWith("Total ").trim().split("\\s+")[2]);
     }
   }
 
@@ -133,28 +121,50 @@ public final class Agwp implements JobServer {
     return process.pid();
   }
 
-  @Override
   public String version() {
     return firstLine.replaceFirst(" serves .*", "");
   }
 
-  @Override
-  public void fill(String queue, int jobs) throws IOException, SQLException {
-    uri();
-    try (Connection connection = DriverManager.getConnection(jdbcUrl)) {
-      Sql.run(connection, storage.emptying());
-    }
-    enqueue(queue, jobs);
+  /** Returns a new queue name, because a server may cache what it knows about a queue. */
+  public static String nextQueue() {
+    return "bench-" + QUEUES.incrementAndGet();
   }
 
-  /** Adds jobs to those that are there. */
-  public void enqueue(String queue, int jobs) throws IOException, SQLException {
+  /** Deletes all jobs, enqueues this many in a new queue, and returns the queue's name. */
+  public String fill(int jobs) throws IOException, SQLException, InterruptedException {
+    uri();
+    try (Connection connection = DriverManager.getConnection(jdbcUrl)) {
+      Sql.run(connection, onPostgres() ? "empty-postgresql.sql" : "empty-sqlite.sql");
+    }
+    String queue = nextQueue();
+    enqueue(queue, jobs, JOBS_PER_ENQUEUE, FILLING_PRODUCERS);
+    awaitSealed();
+    return queue;
+  }
+
+  /** Waits until the audit log has sealed all events, so that a measurement does not pay for earlier work. */
+  public void awaitSealed() throws IOException, SQLException {
     try (LeanHttp http = new LeanHttp(uri())) {
-      for (int left = jobs; left > 0; left -= JOBS_PER_ENQUEUE) {
-        List<String> some = Collections.nCopies(Math.min(left, JOBS_PER_ENQUEUE), enqueueing(queue));
-        http.post("/v1/jobs/batch", "{\"jobs\":[" + String.join(",", some) + "]}");
+      while (http.get("/v1/audit/head").contains("unsealed_age_seconds")) {
+        LockSupport.parkNanos(SEAL_POLL_NANOS);
       }
     }
+  }
+
+  /** Enqueues exactly this many jobs from concurrent producers. A batch size of 1 uses the operation for single jobs. */
+  public Contender.Result enqueue(String queue, int jobs, int batchSize, int producers) throws IOException, SQLException, InterruptedException {
+    URI uri = uri();
+    String job = enqueueing(queue);
+    AtomicInteger left = new AtomicInteger(jobs);
+    return Callers.run(jobs, producers, uri, (http, number) -> {
+      int size = Math.min(batchSize, left.getAndAdd(-batchSize));
+      if (size > 0 && batchSize == 1) {
+        http.post("/v1/jobs", job);
+      } else if (size > 0) {
+        http.post("/v1/jobs/batch", "{\"jobs\":[" + String.join(",", Collections.nCopies(size, job)) + "]}");
+      }
+      return size > 0 ? size : Callers.DONE;
+    });
   }
 
   @Override

@@ -1,31 +1,26 @@
 package dev.agwp.bench.product;
 
-import dev.agwp.bench.measure.Callers;
 import dev.agwp.bench.measure.Contender;
+import dev.agwp.bench.measure.Row;
 import java.io.IOException;
-import java.net.URI;
 import java.sql.SQLException;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.List;
 
-/** Callers of a server over HTTP, in one of the ways the contract gives to claim and to complete. */
-public final class HttpClaims implements Contender {
-  private static final AtomicInteger QUEUES = new AtomicInteger();
+/** Plain HTTP clients that claim and complete jobs singly or in batches. */
+public record HttpClaims(Agwp server, int batchSize) implements Contender {
+  public static final int BATCH = 32;
 
-  private final String name;
-  private final JobServer server;
-  private final HttpCaller.Client client;
-  private final Way way;
+  public static Row single(Agwp server) {
+    return new Row("agwp-64", 64, new HttpClaims(server, 1));
+  }
 
-  public HttpClaims(String name, JobServer server, HttpCaller.Client client, Way way) {
-    this.name = name;
-    this.server = server;
-    this.client = client;
-    this.way = way;
+  public static Row batches(Agwp server) {
+    return new Row("agwp-16x32", 16, new HttpClaims(server, BATCH));
   }
 
   @Override
   public String name() {
-    return name;
+    return (batchSize == 1 ? "AGWP, one request per call" : "AGWP batch API, " + batchSize + " jobs per request") + ", with attestation";
   }
 
   @Override
@@ -35,26 +30,20 @@ public final class HttpClaims implements Contender {
 
   @Override
   public Result run(int jobs, int callers) throws IOException, SQLException, InterruptedException {
-    URI uri = server.uri();
-    checkOffered(uri);
-    String queue = nextQueue();
-    server.fill(queue, jobs);
-    return Callers.run(jobs, callers, number -> way.caller(client.connect(uri), queue, "w" + number));
+    return drain(server.fill(jobs), jobs, callers);
   }
 
-  /** A new name each time: a server may remember what it knows of a queue. */
-  public static String nextQueue() {
-    return "bench-" + QUEUES.incrementAndGet();
-  }
-
-  private void checkOffered(URI uri) throws IOException {
-    if (way.needs() == null) {
-      return;
-    }
-    try (LeanHttp http = new LeanHttp(uri)) {
-      if (!http.get("/openapi.yaml").contains(way.needs())) {
-        throw new NotOffered(way.needs() + " is not offered by this server");
+  /** Completes this many jobs of a filled queue. */
+  public Result drain(String queue, int jobs, int callers) throws IOException, SQLException, InterruptedException {
+    return Callers.run(jobs, callers, server.uri(), (http, number) -> {
+      HttpWorker worker = new HttpWorker(http, queue, "w" + number);
+      List<Claimed> claimed = worker.claim(batchSize);
+      if (!claimed.isEmpty() && batchSize == 1) {
+        worker.complete(claimed.get(0));
+      } else if (!claimed.isEmpty()) {
+        worker.completeAll(claimed, job -> Agwp.ATTESTATION);
       }
-    }
+      return claimed.size();
+    });
   }
 }

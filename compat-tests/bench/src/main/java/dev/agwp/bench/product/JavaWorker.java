@@ -10,15 +10,20 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The main class of a {@link WorkerJvm}. One line of input starts a worker whose handler does nothing, and the next line closes it. */
+/** The main class of a {@link WorkerJvm}. One input line starts workers whose handlers do nothing, and a later line closes them. */
 final class JavaWorker {
   static final String BEGUN = "BEGUN";
   static final String SECONDS = "SECONDS ";
   static final String CLOSED = "CLOSED";
+  /** As an input line, requests the number of acknowledged reports. Also the prefix of the response. */
+  static final String COUNT = "COUNT ";
+  private static final int CONCURRENCY_MAX = 1_000;
 
   private JavaWorker() {}
 
@@ -30,31 +35,35 @@ final class JavaWorker {
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = input.readLine(); line != null; line = input.readLine()) {
       String[] fields = line.split("\t", -1);
+      Stopwatch stopwatch = new Stopwatch(Integer.parseInt(fields[4]));
       try (AgwpClient client = AgwpClient.builder(URI.create(fields[0])).build()) {
-        Worker worker = worker(client, fields);
-        Thread thread = new Thread(worker::run);
-        thread.start();
-        input.readLine();
-        worker.close();
-        thread.join();
+        Map<Worker, Thread> workers = new LinkedHashMap<>();
+        for (int left = Integer.parseInt(fields[3]); left > 0; left -= CONCURRENCY_MAX) {
+          Worker.Builder builder = Worker.builder(client, "w" + workers.size(), List.of(fields[1])).concurrency(Math.min(left, CONCURRENCY_MAX));
+          Worker worker = worker(builder, WorkerOptions.valueOf(fields[2]), stopwatch);
+          workers.put(worker, new Thread(worker::run));
+        }
+        workers.values().forEach(Thread::start);
+        while (COUNT.equals(input.readLine())) {
+          System.out.println(COUNT + stopwatch.reported.get());
+        }
+        for (Map.Entry<Worker, Thread> worker : workers.entrySet()) {
+          worker.getKey().close();
+          worker.getValue().join();
+        }
       }
       System.out.println(CLOSED);
     }
   }
 
-  private static Worker worker(AgwpClient client, String[] fields) {
-    int prefetch = Integer.parseInt(fields[2]);
-    int maxPendingReports = Integer.parseInt(fields[3]);
-    Stopwatch stopwatch = new Stopwatch(Integer.parseInt(fields[5]));
-    byte[] statement = fields[6].getBytes(StandardCharsets.UTF_8);
-    Worker.Builder builder = Worker.builder(client, "w1", List.of(fields[1]))
-        .concurrency(Integer.parseInt(fields[4]))
-        .listener(stopwatch);
-    // The 1.8.0 SDK does not have these methods.
-    if (prefetch > 0 || maxPendingReports > 0) {
-      builder.prefetch(prefetch).maxPendingReports(maxPendingReports);
+  private static Worker worker(Worker.Builder builder, WorkerOptions options, Stopwatch stopwatch) {
+    if (options == WorkerOptions.PREFETCHING) {
+      builder.prefetch(options.prefetch).maxPendingReports(options.maxPendingReports);
+    } else if (options != WorkerOptions.DEFAULTS) {
+      builder.adaptiveBatching();
     }
-    return builder.handler(job -> {
+    byte[] statement = (options == WorkerOptions.ADAPTIVE_ATTESTED ? Agwp.STATEMENT : "").getBytes(StandardCharsets.UTF_8);
+    return builder.listener(stopwatch).handler(job -> {
       stopwatch.start();
       return statement.length == 0 ? Outcome.passed(null) : Outcome.passed(null).withAttestation("application/vnd.in-toto+json", statement);
     });

@@ -11,7 +11,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
 /** HTTP/1.1 over one kept connection with as little as it takes. */
-public final class LeanHttp implements HttpCaller {
+public final class LeanHttp implements AutoCloseable {
   private static final int TIMEOUT_MS = 60_000;
   private static final String LENGTH = "content-length:";
   private static final String CHUNKED = "transfer-encoding: chunked";
@@ -29,7 +29,6 @@ public final class LeanHttp implements HttpCaller {
     in = new BufferedInputStream(socket.getInputStream());
   }
 
-  @Override
   public String post(String path, String json) throws IOException {
     return call("POST " + path + " HTTP/1.1\r\nHost: " + host + "\r\nContent-Type: application/json\r\nContent-Length: "
         + json.length() + "\r\n\r\n" + json);

@@ -1,42 +1,34 @@
 package dev.agwp.bench.product;
 
-import dev.agwp.bench.measure.Programs;
+import dev.agwp.bench.measure.Contender;
 import dev.agwp.bench.measure.QueueProgram;
 import java.io.IOException;
-import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 
 /** A Go, Python or TypeScript worker. Like the peers in those languages, it is a new process in each run. */
-public record ProgramWorker(JobServer server, QueueProgram program, WorkerOptions options, List<String> runtimes) implements SdkWorker {
+public record ProgramWorker(Agwp server, QueueProgram program, WorkerOptions options) implements Contender {
+  private static final Path SDKS = Path.of("../../sdk-generated").toAbsolutePath().normalize();
   private static final Path GO = Path.of("target/worker-go");
   /** An environment with the SDK's dependencies, but without the SDK. */
   private static final Path PYTHON = Path.of("target/python/bin/python").toAbsolutePath();
 
-  public static SdkWorker go(JobServer server, WorkerOptions options) {
-    return new ProgramWorker(server, new QueueProgram(options.describe("Go worker"), GO, "Go", List.of(GO.toString())), options, List.of());
+  public static Contender go(Agwp server, WorkerOptions options) {
+    return new ProgramWorker(server, new QueueProgram(options.describe("Go worker"), GO, "Go", List.of(GO.toString())), options);
   }
 
-  public static SdkWorker python(JobServer server, Sdks sdks, WorkerOptions options) {
-    Path sdk = sdks.python();
+  public static Contender python(Agwp server, WorkerOptions options) {
     // -B writes no bytecode into the sources.
-    List<String> command = List.of("env", "PYTHONPATH=" + sdk, PYTHON.toString(), "-B", "workers/worker.py");
-    return new ProgramWorker(server, new QueueProgram(options.describe(sdks.name("Python")), sdk.resolve("agwp"), "Python", command), options,
-        List.of(PYTHON.toString()));
+    List<String> command = List.of("env", "PYTHONPATH=" + SDKS.resolve("python/package"), PYTHON.toString(), "-B", "workers/worker.py");
+    return new ProgramWorker(server, new QueueProgram(options.describe("Python worker"), PYTHON, "Python", command), options);
   }
 
-  public static SdkWorker typescript(JobServer server, Sdks sdks, WorkerOptions options) {
-    Path sdk = sdks.typescript().resolve("dist/index.js");
-    List<String> command = List.of("node", "workers/worker.mjs", sdk.toString());
-    return new ProgramWorker(server, new QueueProgram(options.describe(sdks.name("TypeScript")), sdk, "Node.js", command), options,
-        List.of("node"));
-  }
-
-  @Override
-  public boolean isJava() {
-    return false;
+  public static Contender typescript(Agwp server, WorkerOptions options) {
+    List<String> command = List.of("node", "workers/worker.mjs", SDKS.resolve("typescript/package/dist/index.js").toString());
+    // The run script installs the peers' modules only if Node.js is present.
+    Path modules = Path.of("peers/node/node_modules");
+    return new ProgramWorker(server, new QueueProgram(options.describe("TypeScript worker"), modules, "Node.js", command), options);
   }
 
   @Override
@@ -55,17 +47,9 @@ public record ProgramWorker(JobServer server, QueueProgram program, WorkerOption
   }
 
   @Override
-  public Result run(int jobs, int callers, QueueProgram.Watch watch) throws IOException, SQLException {
-    for (String runtime : runtimes) {
-      if (!Files.isExecutable(Path.of(runtime))) {
-        Programs.require(runtime);
-      }
-    }
+  public Result run(int jobs, int callers) throws IOException, SQLException, InterruptedException {
     program.checkBuilt();
-    URI uri = server.uri();
-    String queue = HttpClaims.nextQueue();
-    server.fill(queue, QueueProgram.warmUpJobs(jobs) + jobs);
-    List<String> arguments = List.of(uri.toString(), queue, Integer.toString(options.prefetch()), Integer.toString(options.maxPendingReports()));
-    return program.run(arguments, callers, jobs, options.statement(), watch);
+    String queue = server.fill(QueueProgram.warmUpJobs(jobs) + jobs);
+    return program.run(List.of(server.uri().toString(), queue, "" + options.prefetch, "" + options.maxPendingReports), callers, jobs);
   }
 }

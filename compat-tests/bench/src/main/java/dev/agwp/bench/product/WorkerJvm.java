@@ -1,12 +1,10 @@
 package dev.agwp.bench.product;
 
 import dev.agwp.bench.measure.ChildProcess;
-import dev.agwp.bench.measure.Contender;
 import dev.agwp.bench.measure.Folders;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
@@ -15,19 +13,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** A JVM that runs {@link JavaWorker}s of one SDK version, one after another. It starts on first use. */
+/** A JVM that runs {@link JavaWorker}s, one after another. It starts on first use. */
 public final class WorkerJvm implements AutoCloseable {
   /** The line that a worker prints when the server has acknowledged a report, if it is started with {@link #ANNOUNCE_EACH_JOB}. */
   public static final String REPORTED = "REPORTED";
   public static final int ANNOUNCE_EACH_JOB = 0;
   private static final int RUN_SECONDS_MAX = 300;
 
-  private final String name;
   private final Path sdkJar;
   private Optional<ChildProcess> running = Optional.empty();
 
-  public WorkerJvm(String name, Path sdkJar) {
-    this.name = name;
+  public WorkerJvm(Path sdkJar) {
     this.sdkJar = sdkJar;
   }
 
@@ -46,8 +42,7 @@ public final class WorkerJvm implements AutoCloseable {
     ChildProcess process = process();
     Future<?> watchdog = CompletableFuture.runAsync(process::close, CompletableFuture.delayedExecutor(RUN_SECONDS_MAX, TimeUnit.SECONDS));
     try {
-      process.send("%s\t%s\t%s\t%s\t%s\t%s\t%s".formatted(
-          server, queue, options.prefetch(), options.maxPendingReports(), concurrency, jobs, options.statement()));
+      process.send("%s\t%s\t%s\t%s\t%s".formatted(server, queue, options, concurrency, jobs));
       T measured = measurement.of(process);
       process.send("close");
       process.lineWith(JavaWorker.CLOSED);
@@ -60,14 +55,16 @@ public final class WorkerJvm implements AutoCloseable {
     }
   }
 
+  public long pid() throws IOException {
+    return process().pid();
+  }
+
   private ChildProcess process() throws IOException {
     if (running.isEmpty()) {
-      if (!Files.exists(sdkJar)) {
-        throw new Contender.NotOffered(sdkJar + " was not built");
-      }
       String classPath = Folders.TARGET.resolve("classes") + File.pathSeparator + sdkJar;
       // The options of the benchmark's own JVM, in which db-scheduler runs.
-      running = Optional.of(ChildProcess.startWithInput(name, List.of(Agwp.java().get(0), "-Xmx1g", "-cp", classPath, JavaWorker.class.getName())));
+      List<String> command = List.of(Agwp.java().get(0), "-Xmx1g", "-cp", classPath, JavaWorker.class.getName());
+      running = Optional.of(ChildProcess.startWithInput("worker-java", command));
     }
     return running.orElseThrow();
   }

@@ -1,22 +1,24 @@
 package dev.agwp.bench.product;
 
-/** How an SDK worker is configured, and whether its handler returns an attestation. */
-public record WorkerOptions(int prefetch, int maxPendingReports, boolean attests) {
-  public static final WorkerOptions DEFAULTS = new WorkerOptions(0, 0, false);
-  public static final WorkerOptions PREFETCHING = new WorkerOptions(200, 400, false);
+/** How an SDK worker is configured. Only the Java worker has the adaptive mode. */
+public enum WorkerOptions {
+  DEFAULTS("defaults", 0, 0),
+  PREFETCHING("prefetching", 200, 400),
+  ADAPTIVE("adaptive", 0, 0),
+  ADAPTIVE_ATTESTED("adaptive, with attestation", 0, 0);
 
-  public WorkerOptions withAttestation() {
-    return new WorkerOptions(prefetch, maxPendingReports, true);
+  private final String label;
+  final int prefetch;
+  final int maxPendingReports;
+
+  WorkerOptions(String label, int prefetch, int maxPendingReports) {
+    this.label = label;
+    this.prefetch = prefetch;
+    this.maxPendingReports = maxPendingReports;
   }
 
-  /** The attestation's body; empty for none. */
-  String statement() {
-    return attests ? Agwp.STATEMENT : "";
-  }
-
-  /** For example, {@code AGWP Go worker, defaults, no attestation}. */
-  String describe(String worker) {
-    String options = prefetch == 0 && maxPendingReports == 0 ? "defaults" : "prefetch " + prefetch + ", max pending reports " + maxPendingReports;
-    return "AGWP " + worker + ", " + options + (attests ? ", with attestation" : ", no attestation");
+  /** For example, {@code AGWP Go worker, defaults}. */
+  public String describe(String worker) {
+    return "AGWP " + worker + ", " + label;
   }
 }

@@ -1,107 +1,75 @@
 package dev.agwp.bench.report;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.bench.measure.Folders;
+import dev.agwp.bench.measure.Row;
 import dev.agwp.bench.measure.Spread;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
-/** Writes what was found: a table to read, the same for programs, and a picture. */
+/** Collects the results of a run, and writes them as two tables and a chart. */
 public final class Report {
-  private final Machine machine;
-  private final int rounds;
-  private final Results results;
+  public static final String JAVA_WORKER = "worker-java-adaptive-64";
+  public static final String JAVA_WORKER_ON_SQLITE = "worker-sqlite-64";
 
-  public Report(Machine machine, int rounds, Results results) {
-    this.machine = machine;
-    this.rounds = rounds;
-    this.results = results;
+  private final Map<Row, Spread> throughput = new LinkedHashMap<>();
+  private final Map<String, Map<String, Double>> figures = new LinkedHashMap<>();
+  private final Map<String, String> notMeasured = new LinkedHashMap<>();
+
+  public void add(Row row, double perSecond) {
+    throughput.computeIfAbsent(row, first -> new Spread(new ArrayList<>())).rounds().add(perSecond);
   }
 
-  public void write() throws IOException {
-    Files.writeString(Folders.TARGET.resolve("bench.md"), markdown());
-    new ObjectMapper().writerWithDefaultPrettyPrinter().writeValue(Folders.TARGET.resolve("bench.json").toFile(), tree());
-    Files.writeString(Folders.TARGET.resolve("bench.svg"), Chart.of(results.throughput()));
+  public void add(String probe, Map<String, Double> measured) {
+    figures.put(probe, measured);
   }
 
-  private String markdown() {
+  public void notMeasured(String name, String why) {
+    notMeasured.put(name, why);
+  }
+
+  public boolean isOut(String name) {
+    return notMeasured.containsKey(name);
+  }
+
+  /** Writes target/bench.md and target/bench.svg, and returns the Markdown. */
+  public String write(Machine machine, int rounds) throws IOException {
     List<String> lines = new ArrayList<>();
-    lines.add("Commit " + machine.commit() + ". " + machine.database() + ", fsync and synchronous_commit on. " + machine.java() + ". "
-        + machine.hardware() + ". Rounds: " + rounds + ".");
-    addThroughput(lines);
-    addGoals(lines);
-    addFigures(lines);
-    addNotMeasured(lines);
-    return String.join("\n", lines) + "\n";
+    lines.add("Commit %s. %s, fsync and synchronous_commit on. %s. %s. Rounds: %d."
+        .formatted(machine.commit(), machine.database(), machine.java(), machine.hardware(), rounds));
+    if (!throughput.isEmpty()) {
+      addThroughput(lines);
+    }
+    if (!figures.isEmpty()) {
+      lines.add("\n| Measurement | Result |\n| --- | --- |");
+      figures.forEach((probe, values) -> lines.add("| " + probe + " | " + shown(values) + " |"));
+    }
+    notMeasured.forEach((name, why) -> lines.add("\n" + name + ": " + why));
+    String markdown = String.join("\n", lines) + "\n";
+    Files.writeString(Folders.TARGET.resolve("bench.md"), markdown);
+    Files.writeString(Folders.TARGET.resolve("bench.svg"), Chart.of(throughput));
+    return markdown;
+  }
+
+  public static String shown(Map<String, Double> figures) {
+    return figures.entrySet().stream().map(figure -> figure.getKey() + ": " + Spread.shown(figure.getValue())).collect(Collectors.joining("; "));
   }
 
   private void addThroughput(List<String> lines) {
-    lines.add("");
-    lines.add("| id | what | version | callers | jobs/s, median | min .. max | Java worker : row |");
-    lines.add("| --- | --- | --- | ---: | ---: | --- | ---: |");
-    results.throughput().forEach((row, spread) -> lines.add("| " + row.id() + " | " + row.contender().name() + " | "
-        + row.contender().version() + " | " + row.callers() + " | " + Spread.shown(spread.median()) + " | " + range(spread) + " | "
-        + results.javaWorkerTo(row).map(Spread::shown).orElse("") + " |"));
-    lines.add("");
-    lines.add("The last column divides `" + Results.JAVA_WORKER + "` by the row; for Temporal, it divides `" + Results.JAVA_WORKER_ON_SQLITE + "`.");
-  }
-
-  private void addGoals(List<String> lines) {
-    lines.add("");
-    lines.add("| goal | wanted | is | |");
-    lines.add("| --- | ---: | ---: | --- |");
-    for (Goal goal : Goal.ALL) {
-      String wanted = goal.bound().sign() + " " + Spread.shown(goal.wanted());
-      String is = goal.found().apply(results).map(Spread::shown).orElse("");
-      String verdict = goal.isReached(results).map(reached -> reached ? "**reached**" : "missed").orElse("not measured");
-      lines.add("| " + goal.says() + " | " + wanted + " | " + is + " | " + verdict + " |");
+    lines.add("\n| Row | System | Version | Concurrency | Jobs/s | Range | Java worker : row |\n| --- | --- | --- | ---: | ---: | --- | ---: |");
+    for (Row row : throughput.keySet().stream().sorted(Comparator.comparingDouble(each -> -throughput.get(each).median())).toList()) {
+      Spread spread = throughput.get(row);
+      String reference = row.id().startsWith("temporal-") ? JAVA_WORKER_ON_SQLITE : JAVA_WORKER;
+      String ratio = throughput.keySet().stream().filter(ours -> ours.id().equals(reference)).findFirst()
+          .map(ours -> Spread.shown(throughput.get(ours).to(spread))).orElse("");
+      lines.add("| %s | %s | %s | %d | %s | %s to %s | %s |".formatted(row.id(), row.contender().name(), row.contender().version(), row.callers(),
+          Spread.shown(spread.median()), Spread.shown(spread.min()), Spread.shown(spread.max()), ratio));
     }
-  }
-
-  private void addFigures(List<String> lines) {
-    if (results.figures().isEmpty()) {
-      return;
-    }
-    lines.add("");
-    lines.add("| AGWP alone | figure | median | min .. max |");
-    lines.add("| --- | --- | ---: | --- |");
-    results.figures().forEach((probe, figures) -> figures.forEach(
-        (figure, spread) -> lines.add("| " + probe + " | " + figure + " | " + Spread.shown(spread.median()) + " | " + range(spread) + " |")));
-  }
-
-  private void addNotMeasured(List<String> lines) {
-    lines.add("");
-    results.notMeasured().forEach((what, why) -> lines.add("- " + what + ": " + why));
-  }
-
-  private static String range(Spread spread) {
-    return Spread.shown(spread.min()) + " .. " + Spread.shown(spread.max());
-  }
-
-  private Map<String, Object> tree() {
-    Map<String, Object> tree = new LinkedHashMap<>();
-    tree.put("machine", machine);
-    List<Map<String, Object>> rows = new ArrayList<>();
-    results.throughput().forEach((row, spread) -> {
-      Map<String, Object> one = new LinkedHashMap<>();
-      one.put("id", row.id());
-      one.put("what", row.contender().name());
-      one.put("version", row.contender().version());
-      one.put("callers", row.callers());
-      one.put("jobs_per_second", spread.rounds());
-      results.javaWorkerTo(row).ifPresent(ratio -> one.put("java_worker_ratio", ratio));
-      rows.add(one);
-    });
-    tree.put("throughput", rows);
-    Map<String, Object> goals = new LinkedHashMap<>();
-    Goal.ALL.forEach(goal -> goal.found().apply(results).ifPresent(is -> goals.put(goal.says(), is)));
-    tree.put("goals", goals);
-    tree.put("figures", results.figures());
-    tree.put("not_measured", results.notMeasured());
-    return tree;
+    lines.add("\nThe last column divides `" + JAVA_WORKER + "` by the row; for Temporal, it divides `" + JAVA_WORKER_ON_SQLITE + "`.");
   }
 }

@@ -1,1 +1,0 @@
-select count(*) from jobrunr_jobs where state in ('ENQUEUED', 'PROCESSING')

@@ -1,1 +1,0 @@
-update queue set retain_succeeded = 60 where name = 'old'

@@ -1,1 +1,0 @@
-update queue set retain_succeeded = null where name = 'old'

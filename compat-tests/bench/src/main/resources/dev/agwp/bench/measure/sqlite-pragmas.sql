@@ -1,2 +1,0 @@
-pragma journal_mode = wal;
-pragma synchronous = full
