@@ -83,7 +83,8 @@ final class ReadmeInstallTest {
           "DEPENDENCY", readme.mavenDependency(), "MAVEN_OPTS", tools.tool().equals("mvn") ? isolatedMavenOptions(directory) : ""), script);
 
       assertThat(output).contains(readme.output());
-      assertThat(client.listJobs("greetings", null, null, null).getJobs()).extracting(job -> job.getState() + " " + job.getType() + " " + job.getResult())
+      assertThat(client.listJobs("greetings", null, null, null).getJobs())
+          .extracting(job -> job.getState() + " " + job.getType() + " " + job.getResult())
           .containsExactly("succeeded greet {value=Hello, Ada}");
     }
     if (install.contains("git clone")) {
