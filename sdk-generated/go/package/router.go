@@ -107,7 +107,7 @@ func (r *Router) Handler() Handler {
 			return handler(ctx, job)
 		}
 		if key.name == "" {
-			return nil, fmt.Errorf("agwp: queue %q has no handler", key.queue)
+			return nil, fmt.Errorf("agwp: queue %q has no handler for jobs without a type", key.queue)
 		}
 		seconds := min(job.Job().Attempts, unknownTypeDelaySecondsMax)
 		fmt.Fprintf(job.Log(), "This worker has no handler for the type %s, so it postponed the job by %d s.\n", key.name, seconds)

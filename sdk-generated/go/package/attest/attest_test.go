@@ -100,7 +100,11 @@ func TestStatementNamesTheJobType(t *testing.T) {
 	if got := string(must(attest.Statement(job, agwp.JobOutcomePassed, nil))); !strings.Contains(got, `"job_type":"mail.welcome"`) {
 		t.Errorf("got %s", got)
 	}
-	wantError(t, errorOf(attest.Statement(untyped, agwp.JobOutcomePassed, agwp.Object{"job_type": "x"})), `"job_type" is reserved`)
+	extra := agwp.Object{"job_type": "x"}
+	wantError(t, errorOf(attest.Statement(job, agwp.JobOutcomePassed, extra)), `"job_type" is reserved`)
+	if got := string(must(attest.Statement(untyped, agwp.JobOutcomePassed, extra))); !strings.Contains(got, `"job_type":"x"`) {
+		t.Errorf("got %s", got)
+	}
 }
 
 func TestVerifyAcceptsOnlyTheSignersKeyAndStatement(t *testing.T) {

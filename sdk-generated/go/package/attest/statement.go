@@ -40,7 +40,7 @@ func Statement(job *agwp.ClaimedJob, outcome agwp.JobOutcome, extra agwp.Object)
 		return nil, err
 	}
 	for name := range extra {
-		if _, reserved := predicate[name]; reserved || name == "check" || name == "job_type" {
+		if _, reserved := predicate[name]; reserved || name == "check" {
 			return nil, fmt.Errorf("attest: the predicate field %q is reserved", name)
 		}
 	}

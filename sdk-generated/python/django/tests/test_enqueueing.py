@@ -5,6 +5,7 @@ import subprocess
 import sys
 import unittest
 from datetime import datetime, timezone
+from unittest import mock
 
 from agwp.django import TaskAborted
 from django.core import checks
@@ -118,6 +119,16 @@ class SettingsTest(unittest.TestCase):
         for options in ({"SERVER": "nowhere"}, {"CLIENT": {"tokn": "a"}}, {"JOB_DEFAULTS": {"max_attempts": 0}}, {"OUTBOX_DATABASE": "missing"}):
             with self.subTest(options), override_settings(TASKS={"default": backend(**options)}):
                 self.assertEqual(["agwp.E001"], [message.id for message in checks.run_checks()])
+
+    def test_token_and_ca_file_default_to_the_environment(self):
+        # System checks build the client, but send no request.
+        for variable, argument, problem in (("AGWP_TOKEN", "token", "use https"), ("AGWP_CA_FILE", "ca_file", "missing.pem")):
+            server = "http://agwp.invalid" if argument == "token" else "https://agwp.invalid"
+            with self.subTest(variable), mock.patch.dict(os.environ, {variable: "missing.pem"}):
+                with override_settings(TASKS={"default": backend(SERVER=server)}):
+                    self.assertIn(problem, checks.run_checks()[0].msg)
+                with override_settings(TASKS={"default": backend(SERVER=server, CLIENT={argument: None})}):
+                    self.assertEqual([], checks.run_checks())
 
     def test_migration_matches_the_model(self):
         call_command("makemigrations", "agwp_outbox", check=True, dry_run=True, verbosity=0)

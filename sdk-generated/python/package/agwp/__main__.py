@@ -17,7 +17,9 @@ from agwp._errors import AgwpError
 from agwp._router import AsyncRouter, Router
 from agwp._token import Token
 from agwp._worker_logging import configure_logging
-from agwp._worker_options import add_worker_options, run_worker
+from agwp._worker_options import EXIT_REJECTED, add_worker_options, run_worker
+
+_EXIT_USAGE = 2
 
 
 class _UsageError(ValueError):
@@ -31,8 +33,7 @@ def _main() -> int:
         usage="%(prog)s MODULE:ROUTER [options]",
         help="Run the handlers of a router.",
         description="Runs the handlers of a router until SIGTERM or SIGINT, then drains.",
-        epilog="Exit status: 0 after draining, 1 if the application raises an error while it loads or the server rejects the worker, 2 for a "
-        "usage error.",
+        epilog="Exit status: 0 after draining, 2 for a usage error or a module that does not load, 4 if the server rejects the token or the claims.",
     )
     worker.add_argument("router", metavar="MODULE:ROUTER", help="A Router or AsyncRouter, or a function without arguments that returns one.")
     _add_client_options(worker)
@@ -45,7 +46,7 @@ def _main() -> int:
     except Exception:  # The traceback must be in the selected log format.
         configure_logging(options.log_level, options.log_format)
         logging.getLogger("agwp").exception("cannot load %s", options.router)
-        return 1
+        return _EXIT_USAGE
     try:
         # After the import, which may load a .env file.
         with _client(options) as client:
@@ -54,7 +55,7 @@ def _main() -> int:
         worker.error(str(error))
     except AgwpError as error:
         logging.getLogger("agwp").error("the worker cannot claim jobs: %s", error)
-        return 1
+        return EXIT_REJECTED
     return 0
 
 

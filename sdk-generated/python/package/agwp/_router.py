@@ -69,7 +69,7 @@ class _Routes:
         if key not in self._routes:
             if job.job.type is not None:
                 return self._unknown_type(job)
-            raise LookupError(f"the router has no handler for the queue {job.job.queue!r}")
+            raise LookupError(f"the router has no handler for the queue {job.job.queue!r} and jobs without a type")
         job_type, handler = self._routes[key]
         claim_of(job).is_type_strict = codec_of(job_type).strict
         try:

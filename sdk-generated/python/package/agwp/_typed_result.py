@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import contextlib
+import dataclasses
 from typing import Any, TypeVar
 
-from pydantic import ValidationError
+from pydantic import BaseModel, ValidationError
 
 from agwp._codec import Codec, problems_of
 from agwp._exact_json import Literals, loads
@@ -55,14 +56,21 @@ def result_of(job: Job, type_name: str | None, codec: Codec[R]) -> R:
 
 
 def check_result(value: R, stored: dict[str, Any] | None, codec: Codec[R]) -> None:
-    """Raises ``ValueError`` unless ``stored`` decodes to ``value``."""
+    """Raises ``ValueError`` unless ``stored`` decodes to ``value``, or to a model or dataclass that a dict stands for."""
     received, literals = loads("null" if stored is None else json_of(stored))
     try:
-        problem = codec.difference(value, _decode(received, literals, codec))
+        decoded = _decode(received, literals, codec)
+        problem = None if _stands_for(value, decoded) else codec.difference(value, decoded)
     except ValidationError as invalid:
         problem = problems_of(invalid, "result")
     if problem is not None:
         raise ValueError(f"the result would not arrive as sent: {problem}")
+
+
+def _stands_for(value: object, decoded: object) -> bool:
+    """A model ignores unknown keys, so a dict with a misspelt key decodes too."""
+    has_fields = isinstance(decoded, BaseModel) or dataclasses.is_dataclass(decoded)
+    return has_fields and isinstance(value, dict) and value.keys() <= (encode_result(decoded) or {}).keys()
 
 
 def _decode(stored: dict[str, Any] | None, literals: Literals, codec: Codec[R]) -> R:

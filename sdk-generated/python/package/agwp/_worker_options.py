@@ -17,7 +17,11 @@ from agwp._worker.asynchronous import AsyncWorker, threaded_worker
 from agwp._worker.threaded import Worker, is_async, stop_when_empty
 from agwp._worker_logging import LEVELS, LoggingListener, configure_logging
 
+EXIT_REJECTED = 4
+"""The exit status if the server rejects the token or the claims, as for ag-worker."""
+
 _log = logging.getLogger("agwp")
+_UNIT_SECONDS = {"": 1, "s": 1, "m": 60, "h": 3_600, "d": 86_400}
 
 
 def add_worker_options(parser: argparse.ArgumentParser) -> None:
@@ -27,7 +31,7 @@ def add_worker_options(parser: argparse.ArgumentParser) -> None:
     add("--label", help="Worker label, which must be unique among concurrent workers (default: host name, process ID and a random suffix).")
     add("--concurrency", type=int, default=1, metavar="N", help="Number of jobs that run concurrently, 1..1000 (default: 1).")
     add("--lease", type=int, default=60, metavar="SECONDS", help="Time until a claim expires without a heartbeat, 1..86400 (default: 60).")
-    add("--grace", type=float, default=10, metavar="SECONDS", help="Time for running jobs to finish after SIGTERM or SIGINT (default: 10).")
+    add("--grace", "--drain", type=_seconds, default=10, metavar="DURATION", help="Time for running jobs to finish after a signal (default: 10s).")
     add("--exit-when-empty", action="store_true", help="Exit when no job is running or claimable (default: keep running).")
     add("--log-level", choices=list(LEVELS), help="Log level (default: the application's, or else info).")
     add("--log-format", choices=["text", "json"], help="Log to standard error in this format (default: the application's logging, or else text).")
@@ -57,6 +61,13 @@ def run_worker(options: argparse.Namespace, client: Client, queues: Sequence[str
     else:
         asyncio.run(worker.run_until_signal())
     _log.info("worker %s stopped", label)
+
+
+def _seconds(text: str) -> float:
+    duration = re.fullmatch(r"(\d+(?:\.\d+)?)([smhd]?)", text)
+    if duration is None:
+        raise argparse.ArgumentTypeError(f"must be a duration such as 30s or 10m, got {text}")
+    return float(duration[1]) * _UNIT_SECONDS[duration[2]]
 
 
 def _unique_label() -> str:

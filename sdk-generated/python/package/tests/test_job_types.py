@@ -63,7 +63,8 @@ class RoutingTest(unittest.TestCase):
             router.handler(job_type)(lambda pair, job, index=index: index)
         self.assertEqual(["math", "other"], router.queues)
         self.assertEqual([{"value": index} for index in range(3)], [run_handler(router, claimed_job(each, PAIR)).outcome.result for each in types])
-        self.assertEqual("the router has no handler for the queue 'other'", str(run_handler(router, claimed_job("other", {})).error))
+        error = run_handler(router, claimed_job("other", {})).error
+        self.assertEqual("the router has no handler for the queue 'other' and jobs without a type", str(error))
         with self.assertRaisesRegex(ValueError, "^the queue 'math' already has a handler for the type 'product'$"):
             router.handler(PRODUCT.with_result(int))(lambda pair, job: 1)
 
@@ -140,6 +141,12 @@ class ResultTest(unittest.TestCase):
                 with self.subTest(result_type):
                     expected = Outcome.retry("handler_failed", f"ValueError: the result would not arrive as sent: {problem}")
                     self.assertEqual(expected, self.run_returning(result_type, returned).outcome)
+
+    def test_a_dict_can_stand_for_the_declared_model_if_it_decodes(self) -> None:
+        stored = {"id": "00000000-0000-0000-0000-000000000001", "total": "0.10"}
+        self.assertEqual(stored, self.run_returning(Receipt, Outcome.passed(result=stored)).outcome.result)
+        for invalid in ({"total": "0.10"}, {**stored, "totl": "0.20"}):
+            self.assertEqual("handler_failed", self.run_returning(Receipt, invalid).outcome.reason)
 
     def test_the_result_of_a_failed_outcome_is_not_checked(self) -> None:
         failed = Outcome.failed("no", result={"problems": 2})

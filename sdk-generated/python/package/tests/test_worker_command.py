@@ -88,7 +88,7 @@ class WorkerCommandTest(unittest.TestCase):
     def test_sigterm_drains_the_selected_queue(self) -> None:
         other = a_job(self.client, self.queue + "-other", priority=9)
         jobs = [self.waiting_job("done"), self.waiting_job("never")]
-        worker = self.start("app:router", "--queue", self.queue, "--concurrency", "2", "--grace", "3")
+        worker = self.start("app:router", "--queue", self.queue, "--concurrency", "2", "--drain", "0.05m")
         eventually(lambda: all(self.client.get_job(job).state == "claimed" for job in jobs), 60)
         self.assertRegex(str(self.client.get_job(jobs[0]).claimed_by), rf"^local\|.*-{worker.pid}-[0-9a-f]{{6}}$")
         worker.send_signal(signal.SIGTERM)
@@ -97,17 +97,17 @@ class WorkerCommandTest(unittest.TestCase):
         self.assertEqual(["succeeded", "queued", "queued"], [self.client.get_job(job).state for job in (*jobs, other)])
         self.assertEqual(0, self.client.get_job(other).attempts)
 
-    def test_a_rejected_token_exits_with_1(self) -> None:
+    def test_a_rejected_token_exits_with_4(self) -> None:
         (self.directory / "token").write_text("from-file\n")
         for arguments, token in (((), "from-variable"), (("--token-file", "token"), "from-file")):
             with self.subTest(token), Stub(problem(401, "unauthenticated")) as stub:
-                log = self.log_of(self.start("app:router", "--server", stub.url, "--lease", "7", *arguments, AGWP_TOKEN="from-variable"), 1)
+                log = self.log_of(self.start("app:router", "--server", stub.url, "--lease", "7", *arguments, AGWP_TOKEN="from-variable"), 4)
                 self.assertRegex(log[-1], " ERROR agwp: the worker cannot claim jobs: refused: unauthenticated$")
                 self.assertEqual((f"Bearer {token}", 7), (stub.requests[0]["headers"]["Authorization"], stub.requests[0]["body"]["lease_seconds"]))
 
-    def test_an_error_in_the_application_exits_with_1_and_a_traceback(self) -> None:
+    def test_an_error_in_the_application_exits_with_2_and_a_traceback(self) -> None:
         (self.directory / "broken.py").write_text("import missing_dependency")
-        (line,) = map(json.loads, self.log_of(self.start("broken:router", "--log-format", "json"), 1))
+        (line,) = map(json.loads, self.log_of(self.start("broken:router", "--log-format", "json"), 2))
         self.assertEqual("cannot load broken:router", line["message"])
         self.assertRegex(line["stack_trace"], "(?s)broken.py.*No module named 'missing_dependency'$")
 

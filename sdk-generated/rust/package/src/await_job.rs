@@ -59,19 +59,30 @@ impl Client {
     where
         R: DeserializeOwned,
     {
-        let job = Box::new(self.await_job(job_id, timeout).await?);
+        job_type.result_of(&self.await_job(job_id, timeout).await?)
+    }
+}
+
+impl<P, R: DeserializeOwned> JobTypeWithResult<P, R> {
+    /// Returns the decoded result of a job that you already have, such as a child.
+    ///
+    /// # Errors
+    ///
+    /// [`Error::InvalidResult`], [`Error::Unfinished`] or [`Error::NotPassed`], as for [`Client::await_result`].
+    pub fn result_of(&self, job: &Job) -> Result<R, Error> {
         let id = &job.job_id;
-        let problem = match (job.r#type.as_deref(), job_type.name()) {
+        let copy = || Box::new(job.clone());
+        let problem = match (job.r#type.as_deref(), self.name()) {
             (Some(actual), Some(expected)) if actual != expected => format!("job {id} has the type {actual}, not {expected}"),
             (Some(actual), None) => format!("job {id} has the type {actual}, but no type was expected"),
             (None, Some(expected)) => format!("job {id} has no type, but {expected} was expected"),
-            _ if job.finished_at.is_none() => return Err(Error::Unfinished(job)),
-            _ if job.outcome != Some(JobOutcome::Passed) => return Err(Error::NotPassed(job)),
+            _ if job.finished_at.is_none() => return Err(Error::Unfinished(copy())),
+            _ if job.outcome != Some(JobOutcome::Passed) => return Err(Error::NotPassed(copy())),
             _ => match job_result::decode(job.result.as_ref()) {
                 Ok(result) => return Ok(result),
                 Err(why) => format!("the result of job {id} does not decode: {why}"),
             },
         };
-        Err(Error::InvalidResult(job, problem))
+        Err(Error::InvalidResult(copy(), problem))
     }
 }

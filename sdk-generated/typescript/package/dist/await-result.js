@@ -29,8 +29,16 @@ export class InvalidResult extends ResultError {
     /** @internal */
     static name = 'InvalidResult';
 }
-/** @internal Returns the decoded result of a job that is expected to have the given type. */
-export async function resultOf(job, type, schema) {
+/**
+ * Returns the decoded result of a job that you already have, such as a child.
+ *
+ * @throws ResultError as `awaitResult` does
+ * @throws TypeError if the job type declares no result
+ */
+export async function resultOf({ type, result: schema }, job) {
+    if (schema === undefined) {
+        throw new TypeError('resultOf requires a job type from defineJob that declares a result');
+    }
     if (job.type !== type) {
         throw new InvalidResult(`job ${job.jobId} ${describeMismatch(job.type, type)}`, job);
     }

@@ -1,5 +1,5 @@
 import { describeIssues } from './decode.js';
-import type { PayloadSchema } from './job-type.js';
+import type { JobType } from './job-type.js';
 import type { Job } from './models/Job.js';
 import { decodeResult } from './typed-result.js';
 
@@ -35,8 +35,16 @@ export class InvalidResult extends ResultError {
   static readonly name: string = 'InvalidResult';
 }
 
-/** @internal Returns the decoded result of a job that is expected to have the given type. */
-export async function resultOf<Result>(job: Job, type: string | undefined, schema: PayloadSchema<unknown, Result>): Promise<Result> {
+/**
+ * Returns the decoded result of a job that you already have, such as a child.
+ *
+ * @throws ResultError as `awaitResult` does
+ * @throws TypeError if the job type declares no result
+ */
+export async function resultOf<Result>({ type, result: schema }: JobType<never, unknown, unknown, Result>, job: Job): Promise<Result> {
+  if (schema === undefined) {
+    throw new TypeError('resultOf requires a job type from defineJob that declares a result');
+  }
   if (job.type !== type) {
     throw new InvalidResult(`job ${job.jobId} ${describeMismatch(job.type, type)}`, job);
   }

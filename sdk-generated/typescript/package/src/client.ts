@@ -121,7 +121,7 @@ export class AgwpClient extends Operations {
     if (type?.result === undefined) {
       throw new TypeError('awaitResult requires a job type from defineJob that declares a result; use awaitJob for any other job');
     }
-    return resultOf(await this.awaitJob(jobId, options), type.type, type.result);
+    return resultOf(type, await this.awaitJob(jobId, options));
   }
 }
 

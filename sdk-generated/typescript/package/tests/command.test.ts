@@ -23,6 +23,7 @@ const FILES = {
   'whole.cjs': `${REQUIRE} module.exports = ${ROUTER};`,
   'undetected.cjs': `${REQUIRE} Object.assign(exports, { router: ${ROUTER} });`,
   'compiled.js': `${REQUIRE} exports.__esModule = true; exports.default = ${ROUTER};`,
+  'dotenv.mjs': `${IMPORT} process.env.AGWP_SERVER = 'from-the-module'; export default ${ROUTER};`,
   'throws.mjs': "throw new Error('no database');",
   'waits.mjs': `${IMPORT} import { once } from 'node:events';
     setInterval(() => {}, 1000);
@@ -80,7 +81,8 @@ test('a_signal_drains_the_selected_queue_and_ends_a_process_with_open_handles', 
     .map((line) => JSON.parse(line));
   for (const { jobId } of jobs) {
     assert.equal((await client.getJob(jobId)).outcome, 'passed');
-    assert.equal(entries.filter((entry) => entry.job_id === jobId).at(-1).message, `job ${jobId} (${queue}.wait) passed`);
+    const last = entries.filter((entry) => entry.job_id === jobId).at(-1);
+    assert.deepEqual([last.level, last.message, typeof last['@timestamp']], ['INFO', `job ${jobId} (${queue}.wait) passed`, 'string']);
   }
   assert.equal((await client.getJob(other.jobId)).attempts, 0);
 });
@@ -128,8 +130,9 @@ test('an_invalid_option_module_or_export_exits_with_2', NODE_ONLY, async (t) => 
     ['named.mjs', 'named.mjs does not export a Router as router or default; use named.mjs:empty or named.mjs:mail\n'],
     ['named.mjs:count', 'named.mjs does not export a Router as count;'],
     ['named.mjs:empty', 'the router of named.mjs has no handlers\n'],
-    // The missing module ends the command before any request, even if the token is not checked.
-    ['none.js --server http://agwp.invalid', 'the token would be sent unencrypted to http://agwp.invalid; use https, or allow it with'],
+    // The unknown queue ends these commands before any request, even if the server's URL is not checked.
+    ['default.mjs --queue other --server http://agwp.invalid', 'the token would be sent unencrypted to http://agwp.invalid; use https, or allow'],
+    ['dotenv.mjs --queue other', 'the server must be an http or https URL such as http://127.0.0.1:8080, got from-the-module\n'],
   ]) {
     const command = start(t, args, args.includes('--server') ? { AGWP_TOKEN: 'secret' } : {});
     assert.equal(await command.status, 2, args);

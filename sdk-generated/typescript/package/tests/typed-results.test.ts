@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { AgwpClient, defineJob, InvalidResult, JobNotFinished, JobNotPassed, Outcome, Router, unchecked } from '@agwp/sdk';
+import { AgwpClient, defineJob, InvalidResult, JobNotFinished, JobNotPassed, Outcome, Router, resultOf, unchecked } from '@agwp/sdk';
 import type { JobType, PayloadSchema, TypedHandler } from '@agwp/sdk';
 import { jobStatement } from '@agwp/sdk/attestation';
 import { TestJob } from '@agwp/sdk/testing';
@@ -22,7 +22,9 @@ async function awaited(schema: PayloadSchema<unknown>, result: Record<string, un
   const { jobId } = await client.enqueue(type, {});
   await client.claimJob({ queues: [type.queue], worker: 'w1' });
   await client.completeJob(jobId, { worker: 'w1', outcome: 'passed', result });
-  return client.awaitResult(type, jobId, NOW);
+  const decoded = await client.awaitResult(type, jobId, NOW);
+  assert.deepEqual(await resultOf(type, await client.getJob(jobId)), decoded);
+  return decoded;
 }
 
 test('a_type_name_belongs_to_the_job_type', () => {
@@ -55,7 +57,7 @@ test('an_unknown_type_is_postponed_with_one_warning_and_a_missing_type_is_an_err
     );
   }
 
-  assert.equal(String((await new TestJob({ queue: 'named' }).run(router)).error), 'Error: the queue named has no handler');
+  assert.equal(String((await new TestJob({ queue: 'named' }).run(router)).error), 'Error: the queue named has no handler for jobs without a type');
   await new Promise((resolve) => setImmediate(resolve));
   assert.deepEqual(warnings, ['the queue q has no handler for the type power, so this worker postpones those jobs']);
 });

@@ -32,7 +32,11 @@ class Options:
         self._setting = f"TASKS[{alias!r}]['OPTIONS']"
         self._require_known(options, _NAMES)
         self._server: str = options.get("SERVER") or os.environ.get("AGWP_SERVER") or "http://127.0.0.1:8080"
-        self._client_arguments: dict[str, Any] = options.get("CLIENT", {})
+        self._client_arguments: dict[str, Any] = {
+            "token": os.environ.get("AGWP_TOKEN", "").strip() or None,
+            "ca_file": os.environ.get("AGWP_CA_FILE") or None,
+            **options.get("CLIENT", {}),
+        }
         self.outbox_database: str | None = options.get("OUTBOX_DATABASE")
         self.task_modules: list[str] = options.get("TASK_MODULES", [])
         # Django's own backends run a task once, so existing tasks may not be idempotent.

@@ -147,7 +147,7 @@ impl Router {
         if let Some(route) = self.routes.get(queue).and_then(|routes| routes.get(&name)) {
             return Ok(route(job.clone()));
         }
-        let name = name.ok_or_else(|| format!("the queue {queue} has no handler"))?;
+        let name = name.ok_or_else(|| format!("the queue {queue} has no handler for jobs without a type"))?;
         let seconds = job.attempts().min(UNKNOWN_TYPE_DELAY_SECONDS_MAX);
         writeln!(job.log(), "This worker has no handler for the type {name}, so it postponed the job by {seconds} s.")?;
         if self.unknown_type_warning.is_due() {

@@ -66,7 +66,7 @@ async fn the_router_selects_the_handler_by_queue_and_type() {
         assert_eq!(run.outcome.result(), Some(&json!({"value": expected}).into()));
     }
     let run = TestJob::new(EnqueueJobRequest::new("other")).run(router.handler()).await;
-    assert_eq!(run.outcome, Outcome::retry("handler_failed", "the queue other has no handler"));
+    assert_eq!(run.outcome, Outcome::retry("handler_failed", "the queue other has no handler for jobs without a type"));
 }
 
 #[tokio::test]

@@ -116,7 +116,7 @@ async fn middleware_sees_an_invalid_payload_whose_message_fits_the_contract() {
 async fn a_job_of_an_unregistered_queue_is_retried() {
     let run = TestJob::new(EnqueueJobRequest::new("other")).run(Router::new().handler()).await;
 
-    assert_eq!(run.outcome, Outcome::retry("handler_failed", "the queue other has no handler"));
+    assert_eq!(run.outcome, Outcome::retry("handler_failed", "the queue other has no handler for jobs without a type"));
 }
 
 #[test]

@@ -37,8 +37,16 @@ class InvalidResult extends ResultError {
     static name = 'InvalidResult';
 }
 exports.InvalidResult = InvalidResult;
-/** @internal Returns the decoded result of a job that is expected to have the given type. */
-async function resultOf(job, type, schema) {
+/**
+ * Returns the decoded result of a job that you already have, such as a child.
+ *
+ * @throws ResultError as `awaitResult` does
+ * @throws TypeError if the job type declares no result
+ */
+async function resultOf({ type, result: schema }, job) {
+    if (schema === undefined) {
+        throw new TypeError('resultOf requires a job type from defineJob that declares a result');
+    }
     if (job.type !== type) {
         throw new InvalidResult(`job ${job.jobId} ${describeMismatch(job.type, type)}`, job);
     }

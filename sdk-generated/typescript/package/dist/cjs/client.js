@@ -71,7 +71,7 @@ class AgwpClient extends operations_js_1.Operations {
         if (type?.result === undefined) {
             throw new TypeError('awaitResult requires a job type from defineJob that declares a result; use awaitJob for any other job');
         }
-        return (0, await_result_js_1.resultOf)(await this.awaitJob(jobId, options), type.type, type.result);
+        return (0, await_result_js_1.resultOf)(type, await this.awaitJob(jobId, options));
     }
 }
 exports.AgwpClient = AgwpClient;

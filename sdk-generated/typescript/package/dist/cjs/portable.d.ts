@@ -2,7 +2,7 @@
 
 /** `@agwp/sdk/client`: all but the worker, which needs modules of Node.js. */
 export type { AwaitOptions } from './await-job.js';
-export { InvalidResult, JobNotFinished, JobNotPassed, ResultError } from './await-result.js';
+export { InvalidResult, JobNotFinished, JobNotPassed, ResultError, resultOf } from './await-result.js';
 export type { CallOptions, Paged, StoredAttestation } from './call.js';
 export { AgwpClient } from './client.js';
 export type { ClientOptions } from './client.js';

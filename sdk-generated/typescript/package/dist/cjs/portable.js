@@ -16,12 +16,13 @@ var __exportStar = (this && this.__exportStar) || function(m, exports) {
     for (var p in m) if (p !== "default" && !Object.prototype.hasOwnProperty.call(exports, p)) __createBinding(exports, m, p);
 };
 Object.defineProperty(exports, "__esModule", { value: true });
-exports.unchecked = exports.writeJson = exports.parseJson = exports.defineJob = exports.NoAnswer = exports.LostClaim = exports.AgwpError = exports.AccessRefused = exports.AgwpClient = exports.ResultError = exports.JobNotPassed = exports.JobNotFinished = exports.InvalidResult = void 0;
+exports.unchecked = exports.writeJson = exports.parseJson = exports.defineJob = exports.NoAnswer = exports.LostClaim = exports.AgwpError = exports.AccessRefused = exports.AgwpClient = exports.resultOf = exports.ResultError = exports.JobNotPassed = exports.JobNotFinished = exports.InvalidResult = void 0;
 var await_result_js_1 = require("./await-result.js");
 Object.defineProperty(exports, "InvalidResult", { enumerable: true, get: function () { return await_result_js_1.InvalidResult; } });
 Object.defineProperty(exports, "JobNotFinished", { enumerable: true, get: function () { return await_result_js_1.JobNotFinished; } });
 Object.defineProperty(exports, "JobNotPassed", { enumerable: true, get: function () { return await_result_js_1.JobNotPassed; } });
 Object.defineProperty(exports, "ResultError", { enumerable: true, get: function () { return await_result_js_1.ResultError; } });
+Object.defineProperty(exports, "resultOf", { enumerable: true, get: function () { return await_result_js_1.resultOf; } });
 var client_js_1 = require("./client.js");
 Object.defineProperty(exports, "AgwpClient", { enumerable: true, get: function () { return client_js_1.AgwpClient; } });
 var errors_js_1 = require("./errors.js");

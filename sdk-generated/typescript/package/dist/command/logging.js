@@ -9,7 +9,10 @@ export function startLog(threshold, format) {
         if (LEVELS.indexOf(level) <= LEVELS.indexOf(threshold)) {
             const time = new Date().toISOString();
             const text = `${time} ${level.toUpperCase().padEnd(5)} ${message}${fields.detail === undefined ? '' : `\n${fields.detail}`}`;
-            console.error(format === 'json' ? writeJson({ time, level, message, ...fields }) : text);
+            // The field names are those of the server's JSON log.
+            const { detail, ...others } = fields;
+            const entry = { '@timestamp': time, level: level.toUpperCase(), message, ...others, stack_trace: detail };
+            console.error(format === 'json' ? writeJson(entry) : text);
         }
     };
     // Node.js prints warnings through a listener of its own.

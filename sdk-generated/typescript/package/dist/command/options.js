@@ -82,7 +82,8 @@ export function parseOptions(args) {
             leaseSeconds: positiveInteger('--lease', values.lease ?? '60', DAY_SECONDS),
             graceSeconds: values.grace === undefined ? seconds('--drain', values.drain ?? '10s') : seconds('--grace', values.grace),
         },
-        client: newClient(values),
+        // Called after the import of the module, which may load a .env file.
+        newClient: () => newClient(values),
     };
 }
 function newClient(values) {

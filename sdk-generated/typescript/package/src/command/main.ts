@@ -45,12 +45,13 @@ async function run(args: string[]): Promise<number> {
 
 async function newWorker(options: Options, log: Log): Promise<Worker> {
   const router = await loadRouter(options.target);
+  const client = options.newClient();
   const queues = [...new Set(options.queues ?? router.queues)];
   const unknown = queues.find((queue) => !router.queues.includes(queue));
   if (unknown !== undefined) {
     throw new Error(`the router has no handler for the queue ${unknown}; choose from ${router.queues.join(', ')}`);
   }
-  const worker = new Worker(options.client, { ...options.worker, queues, handler: router.handler, listener: loggingListener(log) });
+  const worker = new Worker(client, { ...options.worker, queues, handler: router.handler, listener: loggingListener(log) });
   log('info', `worker ${options.worker.label} claims from ${queues.join(', ')} with concurrency ${options.worker.concurrency}`);
   return worker;
 }

@@ -100,7 +100,7 @@ export class Router {
   #unrouted(job: ClaimedJob): Outcome {
     const { queue, type } = job.job;
     if (type === undefined) {
-      throw new Error(`the queue ${queue} has no handler`);
+      throw new Error(`the queue ${queue} has no handler for jobs without a type`);
     }
     const delaySeconds = Math.min(Number(job.attempts), UNKNOWN_TYPE_DELAY_SECONDS_MAX);
     job.log.write(`This worker has no handler for the type ${type}, so it postponed the job by ${delaySeconds} s.\n`);

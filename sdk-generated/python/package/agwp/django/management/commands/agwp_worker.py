@@ -10,7 +10,7 @@ from django.db import connections
 from django.tasks import DEFAULT_TASK_BACKEND_ALIAS, task_backends
 
 from agwp._errors import AgwpError
-from agwp._worker_options import add_worker_options, run_worker
+from agwp._worker_options import EXIT_REJECTED, add_worker_options, run_worker
 from agwp.django._runner import TaskRunner
 from agwp.django.backend import AgwpBackend
 
@@ -35,5 +35,7 @@ class Command(BaseCommand):
         connections.close_all()
         try:
             run_worker(Namespace(**options), backend.client, queues, TaskRunner(backend))
-        except (AgwpError, ValueError) as error:
+        except AgwpError as error:
+            raise CommandError(error, returncode=EXIT_REJECTED) from error
+        except ValueError as error:
             raise CommandError(error) from error

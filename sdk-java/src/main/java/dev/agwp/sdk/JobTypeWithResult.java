@@ -60,9 +60,13 @@ public final class JobTypeWithResult<P, R extends @Nullable Object> {
     return json == null ? Outcome.passed(null) : Outcome.passed(null).withResult(json);
   }
 
-  // The value is decoded as R, and is null only if the handler returned null.
-  @SuppressWarnings({"unchecked", "NullAway"})
-  R resultOf(Job job) {
+  /**
+   * Returns the decoded result of a job that you already have, such as a child.
+   *
+   * @throws JobResultException if the job has not passed, has another type, or has a result that does not decode
+   */
+  @SuppressWarnings({"unchecked", "NullAway"}) // The value is decoded as R, and is null only if the handler returned null.
+  public R resultOf(Job job) {
     AwaitedResult.requirePassed(job, jobType.name());
     try {
       return (R) decode(job.getResult());

@@ -69,7 +69,7 @@ final class JobTypesTest {
   }
 
   @EveryDatabase
-  void a_unique_key_never_returns_a_job_of_another_type(TestDatabase database) {
+  void a_unique_key_is_rejected_if_both_jobs_have_a_type_and_the_types_differ(TestDatabase database) {
     Api api = database.serve();
     String keyed = "{\"queue\": \"q\", \"unique_key\": \"user-7\"";
     String mail = api.post("/v1/jobs", keyed + ", " + MAIL + "}").ok().get("job_id").asText();
