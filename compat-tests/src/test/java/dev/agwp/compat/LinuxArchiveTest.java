@@ -124,8 +124,14 @@ final class LinuxArchiveTest {
   }
 
   @Test
+  void server_uses_its_class_data_archive_after_unpacking() {
+    assertThat(shell("JAVA_OPTS=-Xlog:class+load agwp-server --version").orThrow()).contains(" dev.agwp.server.Main source: shared objects file");
+  }
+
+  @Test
   void server_can_be_trained() {
-    Finished version = shell("cp -a '%s'/. . && bin/agwp-server train && JAVA_OPTS=-Xlog:class+load bin/agwp-server --version".formatted(home));
+    Finished version = shell("cp -a '%s'/. . && rm lib/agwp-server-*.jsa && bin/agwp-server train".formatted(home)
+        + " && JAVA_OPTS=-Xlog:class+load bin/agwp-server --version");
 
     assertThat(version.orThrow()).contains(" dev.agwp.server.Main source: shared objects file");
   }
