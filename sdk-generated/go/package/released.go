@@ -18,12 +18,12 @@ func (c *Client) HeartbeatJobs(ctx context.Context, heartbeats []JobHeartbeat) (
 	return resultsOf(c.HeartbeatJobsWith(ctx, HeartbeatJobsRequest{Heartbeats: heartbeats}))
 }
 
-// CompleteJobs is [Client.CompleteJobsWith] for a bare list of 1..100 completions, and answers a result for each in the same order.
+// CompleteJobs is [Client.CompleteJobsWith] for a bare list of 1..1000 completions, and answers a result for each in the same order.
 func (c *Client) CompleteJobs(ctx context.Context, completions []JobCompletion) ([]JobResult, error) {
 	return resultsOf(c.CompleteJobsWith(ctx, CompleteJobsRequest{Completions: completions}))
 }
 
-// FailJobs is [Client.FailJobsWith] for a bare list of 1..100 failures, and answers a result for each in the same order.
+// FailJobs is [Client.FailJobsWith] for a bare list of 1..1000 failures, and answers a result for each in the same order.
 func (c *Client) FailJobs(ctx context.Context, failures []JobFailure) ([]JobResult, error) {
 	return resultsOf(c.FailJobsWith(ctx, FailJobsRequest{Failures: failures}))
 }

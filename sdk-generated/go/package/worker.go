@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	jobsPerClaimMax     = 100
+	jobsPerClaimMax     = 1_000
 	unavailablePauseMax = 5 * time.Second
 	releaseWithin       = 30 * time.Second
 	// For reports that are broken off to tell the listener so.
@@ -136,6 +136,8 @@ type Worker struct {
 	ended   chan struct{}
 	// wasAnswered is set by the first claim that was.
 	wasAnswered atomic.Bool
+	// needsSmallClaims is set when a server has rejected a claim for more than jobsPerClaimFallback jobs.
+	needsSmallClaims atomic.Bool
 }
 
 // session is what the goroutines of one run share: contexts that outlast the closing of the worker.
@@ -287,6 +289,9 @@ func (w *Worker) claimUntilClosed(run *session) error {
 	}
 }
 
+// jobsPerClaimFallback is the limit of servers before 1.10.0.
+const jobsPerClaimFallback = 100
+
 // takeSlots waits for a free slot, or for the worker to close, and takes all that are free.
 func (w *Worker) takeSlots() int {
 	select {
@@ -294,8 +299,11 @@ func (w *Worker) takeSlots() int {
 	case <-w.claiming.Done():
 		return 0
 	}
-	free := 1
-	for ; free < jobsPerClaimMax; free++ {
+	free, limit := 1, jobsPerClaimMax
+	if w.needsSmallClaims.Load() {
+		limit = jobsPerClaimFallback
+	}
+	for ; free < limit; free++ {
 		select {
 		case <-w.slots:
 			continue
@@ -338,6 +346,12 @@ func (w *Worker) claim(run *session, request ClaimJobRequest, sent time.Time) ([
 		}
 		if w.claiming.Err() != nil {
 			break
+		}
+		var rejection *Error
+		if errors.As(err, &rejection) && rejection.Code == CodeInvalidArgument && *request.MaxJobs > jobsPerClaimFallback {
+			w.needsSmallClaims.Store(true)
+			request.MaxJobs = Ptr(int32(jobsPerClaimFallback))
+			continue
 		}
 		// A proxy has no route while its servers are replaced; before the first answer the URL is more likely wrong.
 		if !mayPass(err) && !(w.wasAnswered.Load() && isPageOfProxy(err)) {

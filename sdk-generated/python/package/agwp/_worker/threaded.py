@@ -38,7 +38,9 @@ _working_for: ContextVar[Optional[Worker]] = ContextVar("agwp_worker", default=N
 _LABEL = re.compile(r"[A-Za-z0-9._:/@-]{1,128}")
 _QUEUE = re.compile(r"[A-Za-z0-9._:-]{1,128}")
 _QUEUES_MAX = 32
-_JOBS_PER_CLAIM_MAX = 100
+_JOBS_PER_CLAIM_MAX = 1_000
+# The limit of servers before 1.10.0.
+_JOBS_PER_CLAIM_FALLBACK = 100
 _LEASE_SECONDS_MAX = 86_400
 _WAIT_SECONDS_MAX = 60
 # A worker that does not let the server wait must not keep it busy.
@@ -177,6 +179,7 @@ class Worker:
         self._unanswered: Dict[Claim, Outcome] = {}
         self._closing = False
         self._was_answered = False
+        self._jobs_per_claim = _JOBS_PER_CLAIM_MAX
         self._draining = False
         self._stops_when_empty = False
         self._error: Optional[BaseException] = None
@@ -313,7 +316,7 @@ class Worker:
                         return
                     free = self._capacity - len(self._running)
                 next_at = time.monotonic() + _EMPTY_CLAIMS_APART_SECONDS_MIN
-                claims = self._claims(self._request(str(uuid.uuid4()), self._wait, min(free, _JOBS_PER_CLAIM_MAX)))
+                claims = self._claims(self._request(str(uuid.uuid4()), self._wait, min(free, self._jobs_per_claim)))
                 if self._slots is None:
                     for claim in claims:
                         self._begin(claim)
@@ -378,6 +381,10 @@ class Worker:
             except AgwpError as problem:
                 if self._closing:
                     break
+                if problem.code == "invalid_argument" and (request.max_jobs or 1) > _JOBS_PER_CLAIM_FALLBACK:
+                    self._jobs_per_claim = _JOBS_PER_CLAIM_FALLBACK
+                    request = request.model_copy(update={"max_jobs": _JOBS_PER_CLAIM_FALLBACK})
+                    continue
                 # A proxy has no route while its servers are replaced; before the first answer the URL is more likely wrong.
                 if not may_pass(problem) and not (self._was_answered and is_page_of_proxy(problem)):
                     raise

@@ -33,7 +33,9 @@ const PENDING_REPORTS_MAX = 1_000;
 const GRACE_SECONDS_DEFAULT = 10;
 const GRACE_SECONDS_MAX = 86_400;
 const QUEUES_MAX = 32;
-const JOBS_PER_CLAIM_MAX = 100;
+const JOBS_PER_CLAIM_MAX = 1_000;
+/** The limit of servers before 1.10.0. */
+const JOBS_PER_CLAIM_FALLBACK = 100;
 const UNAVAILABLE_PAUSE_MS_MAX = 5_000;
 const RELEASE_WITHIN_MS = 30_000;
 /** For reports that are broken off to tell the listener so. */
@@ -175,6 +177,7 @@ export class Worker {
     #pipeline;
     #closing = new AbortController();
     #wasAnswered = false;
+    #jobsPerClaim = JOBS_PER_CLAIM_MAX;
     #ended = new AbortController();
     #works = new Map();
     #claiming;
@@ -310,7 +313,7 @@ export class Worker {
                 continue;
             }
             const sentMs = performance.now();
-            const claims = await this.#claims(this.#request(randomUUID(), this.#waitSeconds, Math.min(free, JOBS_PER_CLAIM_MAX)), sentMs);
+            const claims = await this.#claims(this.#request(randomUUID(), this.#waitSeconds, Math.min(free, this.#jobsPerClaim)), sentMs);
             if (this.#closing.signal.aborted) {
                 await Promise.all(claims.map((claim) => this.#release(claim)));
                 return;
@@ -361,6 +364,11 @@ export class Worker {
             catch (problem) {
                 if (signal.aborted) {
                     break;
+                }
+                if (problem instanceof AgwpError && problem.code === 'invalid_argument' && Number(request.maxJobs) > JOBS_PER_CLAIM_FALLBACK) {
+                    this.#jobsPerClaim = JOBS_PER_CLAIM_FALLBACK;
+                    request.maxJobs = JOBS_PER_CLAIM_FALLBACK;
+                    continue;
                 }
                 // A proxy has no route while its servers are replaced; before the first answer the URL is more likely wrong.
                 if (!(problem instanceof AgwpError && ((this.#wasAnswered && isPageOfProxy(problem)) || mayPass(problem)))) {

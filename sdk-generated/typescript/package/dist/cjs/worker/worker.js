@@ -37,7 +37,9 @@ const PENDING_REPORTS_MAX = 1_000;
 const GRACE_SECONDS_DEFAULT = 10;
 const GRACE_SECONDS_MAX = 86_400;
 const QUEUES_MAX = 32;
-const JOBS_PER_CLAIM_MAX = 100;
+const JOBS_PER_CLAIM_MAX = 1_000;
+/** The limit of servers before 1.10.0. */
+const JOBS_PER_CLAIM_FALLBACK = 100;
 const UNAVAILABLE_PAUSE_MS_MAX = 5_000;
 const RELEASE_WITHIN_MS = 30_000;
 /** For reports that are broken off to tell the listener so. */
@@ -180,6 +182,7 @@ class Worker {
     #pipeline;
     #closing = new AbortController();
     #wasAnswered = false;
+    #jobsPerClaim = JOBS_PER_CLAIM_MAX;
     #ended = new AbortController();
     #works = new Map();
     #claiming;
@@ -315,7 +318,7 @@ class Worker {
                 continue;
             }
             const sentMs = performance.now();
-            const claims = await this.#claims(this.#request((0, node_crypto_1.randomUUID)(), this.#waitSeconds, Math.min(free, JOBS_PER_CLAIM_MAX)), sentMs);
+            const claims = await this.#claims(this.#request((0, node_crypto_1.randomUUID)(), this.#waitSeconds, Math.min(free, this.#jobsPerClaim)), sentMs);
             if (this.#closing.signal.aborted) {
                 await Promise.all(claims.map((claim) => this.#release(claim)));
                 return;
@@ -366,6 +369,11 @@ class Worker {
             catch (problem) {
                 if (signal.aborted) {
                     break;
+                }
+                if (problem instanceof errors_js_1.AgwpError && problem.code === 'invalid_argument' && Number(request.maxJobs) > JOBS_PER_CLAIM_FALLBACK) {
+                    this.#jobsPerClaim = JOBS_PER_CLAIM_FALLBACK;
+                    request.maxJobs = JOBS_PER_CLAIM_FALLBACK;
+                    continue;
                 }
                 // A proxy has no route while its servers are replaced; before the first answer the URL is more likely wrong.
                 if (!(problem instanceof errors_js_1.AgwpError && ((this.#wasAnswered && (0, errors_js_1.isPageOfProxy)(problem)) || (0, errors_js_1.mayPass)(problem)))) {

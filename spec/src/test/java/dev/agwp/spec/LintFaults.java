@@ -98,7 +98,7 @@ final class LintFaults {
     at("server-defaults-fit", "/paths/~1v1~1queues/get/parameters/0", parameter -> parameter.put("x-server-default", 5000));
     atProperty("server-defaults-fit", "HeartbeatJobRequest", "lease_seconds", property -> property.put("x-server-default", 6));
     atProperty("server-defaults-fit", "ClaimJobRequest", "max_jobs",
-        property -> property.put("x-server-default", 0).put("description", "How many jobs, 1 to 100. Defaults to 0."));
+        property -> property.put("x-server-default", 0).put("description", "How many jobs, 1 to 1000. Defaults to 0."));
     atProperty("what-is-sent-has-limits", "HeartbeatJobRequest", "status_message", property -> property.remove("maxLength"));
     atProperty("what-is-sent-has-limits", "HeartbeatJobRequest", "progress", property -> property.remove("maximum"));
     atProperty("what-is-sent-has-limits", "ClaimJobRequest", "queues", property -> property.remove("maxItems"));

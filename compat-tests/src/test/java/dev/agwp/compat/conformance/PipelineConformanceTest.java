@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 @CiTier
 public final class PipelineConformanceTest extends DrivenWorker {
+  private static final Pattern MAX_JOBS = Pattern.compile("\"max_jobs\": ?(\\d+)");
+
   /** What the proxy does with the completions that it has been holding. */
   private final CompletableFuture<Fault> heldCompletions = new CompletableFuture<>();
 
@@ -144,6 +148,27 @@ public final class PipelineConformanceTest extends DrivenWorker {
   }
 
   @Test
+  void one_request_claims_more_than_100_jobs() {
+    enqueue(150);
+
+    start(startAt(proxy.uri(), 60).put("prefetch", 149));
+
+    await().atMost(WITHIN).until(() -> client.getQueue(queue).getDepth().getClaimed() == 150);
+    assertThat(claimSizes()).containsExactly(150);
+  }
+
+  @Test
+  void claims_fall_back_to_100_jobs_if_the_server_rejects_more() {
+    enqueue(250);
+    proxy.faults(request -> claimSize(request.body()) > 100 ? Fault.ANSWER_400 : Fault.PASS);
+
+    start(startAt(proxy.uri(), 60).put("prefetch", 249));
+
+    await().atMost(WITHIN).until(() -> client.getQueue(queue).getDepth().getClaimed() == 250);
+    assertThat(claimSizes()).containsExactly(250, 100, 100, 50);
+  }
+
+  @Test
   void prefetched_jobs_keep_their_leases_start_in_order_and_are_released_on_shutdown() {
     List<String> jobs = enqueueInOrder(4);
     start(startAt(proxy.uri(), 4).put("prefetch", 2).put("grace_seconds", 30));
@@ -248,5 +273,14 @@ public final class PipelineConformanceTest extends DrivenWorker {
   private List<String> started() {
     return driver.events().stream().filter(event -> event.get("event").asText().equals("claimed")).map(event -> event.get("job_id").asText())
         .toList();
+  }
+
+  private List<Integer> claimSizes() {
+    return bodies("/claim ").stream().map(PipelineConformanceTest::claimSize).toList();
+  }
+
+  private static int claimSize(String body) {
+    Matcher maxJobs = MAX_JOBS.matcher(body);
+    return maxJobs.find() ? Integer.parseInt(maxJobs.group(1)) : 0;
   }
 }

@@ -122,7 +122,7 @@
     returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </sql>
 
-  <!-- On PostgreSQL, the statement counts its jobs in one step. A changed claim_position keeps the row trigger job_ended from counting each again. -->
+  <!-- On PostgreSQL, the statement counts its jobs in one step. A negated claim_position tells the trigger job_ended not to count them again. -->
   <sql id="mark_as_counted" databaseId="postgresql">claim_position = -coalesce(claim_position, 1),</sql>
   <sql id="mark_as_counted" databaseId="sqlite"/>
 
@@ -135,7 +135,7 @@
         from finished, unnest(case when outcome = 'failed' then array['succeeded', 'failed'] else array['succeeded'] end) as counter
        group by queue, counter
     )
-    select * from finished
+    select <include refid="dev.agwp.server.job.store.JobMapper.column_names"/> from finished
   </select>
   <select id="complete" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true" databaseId="sqlite">
     <include refid="completions"/>

@@ -7,7 +7,7 @@
 -->
 <mapper namespace="dev.agwp.server.job.store.JobMapper">
 
-  <!-- JobRow reads both lists by position. -->
+  <!-- JobRow reads these three lists by position. -->
   <sql id="columns">
     seq, job_id, queue, state, payload,
     priority, attempts, max_attempts, claimed_by, lease_expires_at, run_at, created_at,
@@ -15,6 +15,16 @@
     unique_key, subject_digest, attestation_digest, log_url, claim_request_id, claim_position, attestation_key_id,
     concurrency_key, traceparent, case when claimed_number = attempts then claimed_at end as claimed_at, measured_ms, labels, options,
     attempts_used, linked is not null as linked
+  </sql>
+
+  <!-- For selecting from a CTE that returns the list above. -->
+  <sql id="column_names">
+    seq, job_id, queue, state, payload,
+    priority, attempts, max_attempts, claimed_by, lease_expires_at, run_at, created_at,
+    updated_at, finished_at, outcome, summary, result, error_reason, error_message, error_at, progress, status_message,
+    unique_key, subject_digest, attestation_digest, log_url, claim_request_id, claim_position, attestation_key_id,
+    concurrency_key, traceparent, claimed_at, measured_ms, labels, options,
+    attempts_used, linked
   </sql>
 
   <sql id="heartbeat_columns">
