@@ -6067,7 +6067,7 @@ components:
           type: array
           minItems: 1
           maxItems: 1000
-          description: The entries, 1 to 1000 (100 before 1.10.0), each for a different job.
+          description: The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
           items:
             $ref: '#/components/schemas/JobCompletion'
           x-protobuf-index: 1
@@ -6109,7 +6109,7 @@ components:
           type: array
           minItems: 1
           maxItems: 1000
-          description: The entries, 1 to 1000 (100 before 1.10.0), each for a different job.
+          description: The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
           items:
             $ref: '#/components/schemas/JobFailure'
           x-protobuf-index: 1

@@ -848,7 +848,7 @@ impl Message for CompleteJobRequest {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct CompleteJobsRequest {
-    /// The entries, 1 to 1000 (100 before 1.10.0), each for a different job.
+    /// The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
     #[serde(rename = "completions")]
     pub completions: Vec<JobCompletion>,
 }
@@ -1449,7 +1449,7 @@ impl Message for FailJobRequest {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct FailJobsRequest {
-    /// The entries, 1 to 1000 (100 before 1.10.0), each for a different job.
+    /// The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
     #[serde(rename = "failures")]
     pub failures: Vec<JobFailure>,
 }

@@ -1140,7 +1140,7 @@ class AsyncOperations:
 
         Args:
             request: a request object, as an alternative to the fields below.
-            completions: The entries, 1 to 1000 (100 before 1.10.0), each for a different job.
+            completions: The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
@@ -1587,7 +1587,7 @@ class AsyncOperations:
 
         Args:
             request: a request object, as an alternative to the fields below.
-            failures: The entries, 1 to 1000 (100 before 1.10.0), each for a different job.
+            failures: The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 

@@ -20,6 +20,7 @@ final class AdaptiveWindow {
   private static final int WAITS_PER_TIMEOUT = 10;
   /** Each release is a request, and the waiting jobs must all be released well before their timeouts. */
   private static final long JOBS_PER_SECOND_OF_TIMEOUT = 50;
+  private static final long REMEMBER_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final int concurrency;
   private final LongSupplier clock;
@@ -27,6 +28,7 @@ final class AdaptiveWindow {
   private double recentJobs;
   private long recentAtNanos;
   private long maxJobs = MAX_JOBS;
+  private long maxJobsSinceNanos;
 
   /** @param clock like {@link System#nanoTime} */
   AdaptiveWindow(int concurrency, LongSupplier clock) {
@@ -42,13 +44,16 @@ final class AdaptiveWindow {
   }
 
   synchronized int jobs() {
-    return (int) Math.min(Math.min(maxJobs, recentJobsAt(clock.getAsLong())), concurrency * WORK_AHEAD_NANOS / Math.max(1, meanNanos));
+    long now = clock.getAsLong();
+    return (int) Math.min(Math.min(maxJobsAt(now), recentJobsAt(now)), concurrency * WORK_AHEAD_NANOS / Math.max(1, meanNanos));
   }
 
   synchronized void claimed(Job job) {
     Integer timeout = job.getTimeoutSeconds();
-    if (timeout != null) {
-      maxJobs = Math.min(maxJobs, timeout * JOBS_PER_SECOND_OF_TIMEOUT);
+    long now = clock.getAsLong();
+    if (timeout != null && timeout * JOBS_PER_SECOND_OF_TIMEOUT <= maxJobsAt(now)) {
+      maxJobs = timeout * JOBS_PER_SECOND_OF_TIMEOUT;
+      maxJobsSinceNanos = now;
     }
   }
 
@@ -62,6 +67,10 @@ final class AdaptiveWindow {
   /** Closes the window, because jobs have waited too long. */
   synchronized void close() {
     recentJobs = 0;
+  }
+
+  private long maxJobsAt(long now) {
+    return now - maxJobsSinceNanos < REMEMBER_TIMEOUT_NANOS ? maxJobs : MAX_JOBS;
   }
 
   private double recentJobsAt(long now) {

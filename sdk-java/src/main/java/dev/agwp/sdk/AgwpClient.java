@@ -238,12 +238,12 @@ public class AgwpClient extends Operations implements AutoCloseable {
     return heartbeatJobs(new HeartbeatJobsRequest().heartbeats(heartbeats)).getResults();
   }
 
-  /** {@link #completeJobs(CompleteJobsRequest)} for a bare list of 1..100 completions; answers a result for each in the same order. */
+  /** {@link #completeJobs(CompleteJobsRequest)} for a bare list of 1..1000 completions; answers a result for each in the same order. */
   public List<JobResult> completeJobs(List<JobCompletion> completions) {
     return completeJobs(new CompleteJobsRequest().completions(completions)).getResults();
   }
 
-  /** {@link #failJobs(FailJobsRequest)} for a bare list of 1..100 failures; answers a result for each in the same order. */
+  /** {@link #failJobs(FailJobsRequest)} for a bare list of 1..1000 failures; answers a result for each in the same order. */
   public List<JobResult> failJobs(List<JobFailure> failures) {
     return failJobs(new FailJobsRequest().failures(failures)).getResults();
   }

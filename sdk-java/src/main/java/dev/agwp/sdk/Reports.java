@@ -38,6 +38,7 @@ final class Reports {
   private static final Duration FREE_KEY_TIMEOUT = Duration.ofSeconds(5);
   /** A report with more evidence than this makes no others wait for it; 100 with less fit in a call. */
   private static final int SHARED_BYTES_MAX = 16 * 1024;
+  private static final int CONCURRENT_RETRIES = 256;
   private static final int UTF8_BYTES_PER_CHAR_MAX = 3;
   private static final ObjectMapper JSON = ApiClient.createDefaultObjectMapper();
 
@@ -57,7 +58,7 @@ final class Reports {
   private final int leaseSeconds;
   private final SharedCalls<JobCompletion> completions;
   private final SharedCalls<JobFailure> failures;
-  private final Executor reporters = Threads.orCaller("agwp-report-retry");
+  private final Executor reporters = Threads.upTo(CONCURRENT_RETRIES, "agwp-report-retry");
 
   Reports(AgwpClient client, int leaseSeconds) {
     this.client = client;

@@ -1,8 +1,10 @@
 package dev.agwp.sdk;
 
 import dev.agwp.sdk.internal.HandlerThread;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -19,7 +21,18 @@ final class Threads {
    * itself: a heartbeat that is dropped would be the last, and an error on the thread of an HTTP client its end.
    */
   static ExecutorService orCaller(String name) {
-    return new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), named(name)) {
+    return pool(0, Integer.MAX_VALUE, new SynchronousQueue<>(), name);
+  }
+
+  /** Like {@link #orCaller}, but tasks wait while this many threads are busy. */
+  static ExecutorService upTo(int threads, String name) {
+    ThreadPoolExecutor pool = pool(threads, threads, new LinkedBlockingQueue<>(), name);
+    pool.allowCoreThreadTimeOut(true);
+    return pool;
+  }
+
+  private static ThreadPoolExecutor pool(int coreThreads, int maxThreads, BlockingQueue<Runnable> queue, String name) {
+    return new ThreadPoolExecutor(coreThreads, maxThreads, 1, TimeUnit.MINUTES, queue, named(name)) {
       @Override
       public void execute(Runnable task) {
         try {

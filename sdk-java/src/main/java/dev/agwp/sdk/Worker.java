@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +26,8 @@ public final class Worker implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
   private static final long RELEASE_WITHIN_SECONDS = 30;
   private static final long PAUSE_WITHOUT_THREADS_SECONDS = 1;
-  private static final int CONCURRENT_RELEASES = 8;
+  /** Each release is a request, and a claim of 1,000 jobs must be released well within their timeouts. */
+  private static final int CONCURRENT_RELEASES = 64;
 
   private final WorkerOptions options;
   private final Heartbeats heartbeats;
@@ -39,7 +39,7 @@ public final class Worker implements AutoCloseable {
   private final ReportQueue reportQueue;
   /** Null without {@link Builder#adaptiveBatching}. */
   private final @Nullable AdaptivePrefetch adaptive;
-  private final ExecutorService releasers = Executors.newFixedThreadPool(CONCURRENT_RELEASES, Threads.named("agwp-release"));
+  private final ExecutorService releasers = Threads.upTo(CONCURRENT_RELEASES, "agwp-release");
   private final CountDownLatch ended = new CountDownLatch(1);
   private final CountDownLatch hasClosed = new CountDownLatch(1);
   private Thread claimer;
@@ -264,9 +264,12 @@ public final class Worker implements AutoCloseable {
   }
 
   private void claimForPipeline() throws InterruptedException {
-    pipeline.awaitRoom();
-    awaitResumed();
-    List<Claim> claimed = claims.claim(pipeline.awaitRoom());
+    int room;
+    do {
+      awaitResumed();
+      room = pipeline.awaitRoom();
+    } while (paused && !closing);
+    List<Claim> claimed = claims.claim(room);
     List<Claim> withoutThread = pipeline.add(claimed);
     if (adaptive != null) {
       adaptive.watch(claimed, pipeline, this::releaseLater);

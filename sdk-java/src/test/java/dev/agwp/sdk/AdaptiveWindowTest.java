@@ -55,6 +55,16 @@ final class AdaptiveWindowTest {
     assertThat(Duration.ofNanos(AdaptiveWindow.maxWaitNanos(new Job().timeoutSeconds(3_600)))).hasSeconds(1);
   }
 
+  @Test
+  void window_recovers_a_minute_after_the_last_short_timeout() {
+    window.claimed(new Job().timeoutSeconds(1));
+
+    now += Duration.ofMinutes(1).toNanos();
+    runHandlers(2_000, 10);
+
+    assertThat(window.jobs()).isEqualTo(1_000);
+  }
+
   private void runHandlers(int count, long micros) {
     for (int i = 0; i < count; i++) {
       now += micros * 1_000 / CONCURRENCY;

@@ -11,7 +11,9 @@ import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.FaultProxy.Seen;
+import dev.agwp.testing.Thorough;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -60,6 +62,24 @@ final class WorkerBatchingTest extends WorkerOnServer {
 
     await().atMost(PATIENCE).until(() -> heard.stream().anyMatch(event -> event.startsWith("released")));
     await().atMost(PATIENCE).until(() -> jobs.stream().filter(this::isClaimed).count() == 1);
+    finish.countDown();
+    assertAllSucceededInOneAttempt(jobs);
+  }
+
+  @Test
+  @Thorough
+  void burst_of_jobs_with_short_timeouts_is_released_before_any_times_out() throws InterruptedException {
+    List<String> jobs = new ArrayList<>(enqueueBatch(1_000, new EnqueueJobRequest()));
+    String blocking = enqueue(new EnqueueJobRequest());
+    jobs.add(blocking);
+    jobs.addAll(enqueueBatch(1_000, new EnqueueJobRequest().timeoutSeconds(3).maxAttempts(1L)));
+
+    run(Worker.builder(producer, "w1", List.of(queue)).adaptiveBatching()
+        .handler(job -> job.id().equals(blocking) ? workUntilFinish(job) : pass(job)));
+
+    await().atMost(PATIENCE).until(() -> handled.contains(blocking));
+    Thread.sleep(4_000);
+    assertThat(producer.getJob(jobs.get(1_001)).getAttempts()).as("claimed ahead").isPositive();
     finish.countDown();
     assertAllSucceededInOneAttempt(jobs);
   }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.CodedOutputStream;
 import dev.agwp.server.job.log.LogCalls;
 import dev.agwp.server.testing.AgwpCommand;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -52,6 +54,23 @@ final class SmallHeapTest {
 
       assertThat(answers.stream().map(answer -> answer.join().statusCode())).isSubsetOf(201, 503).contains(201);
       assertThat(server.process().isAlive()).isTrue();
+    }
+  }
+
+  @Test
+  void completing_1000_jobs_with_large_payloads_does_not_use_up_the_heap() throws IOException {
+    try (Running server = serve(256)) {
+      Api api = Api.at(server.address());
+      List<String> completions = IntStream.range(0, 1_000).mapToObj(i -> {
+        String jobId = api.aQueuedJob("\"payload\": {\"text\": \"" + "t".repeat(250_000) + "\"}");
+        assertThat(api.claim("w", "\"lease_seconds\": 3600")).hasSize(1);
+        return "{\"job_id\": \"" + jobId + "\", \"completion\": {\"worker\": \"w\", \"outcome\": \"passed\"}}";
+      }).toList();
+
+      JsonNode results = api.post("/v1/jobs/complete", "{\"completions\": [" + String.join(", ", completions) + "]}").ok().get("results");
+
+      assertThat(results).hasSize(1_000).extracting(result -> result.at("/job/state").asText() + result.at("/error/code").asText())
+          .containsOnly("succeeded", "unavailable");
     }
   }
 

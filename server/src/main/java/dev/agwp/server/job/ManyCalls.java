@@ -20,6 +20,9 @@ import java.util.function.Function;
 
 /** Converts requests to holder calls, and their results to responses. */
 final class ManyCalls {
+  /** Each returns a job regardless of the memory budget. */
+  private static final int CLAIMS_MAX = 100;
+
   private ManyCalls() {}
 
   /**
@@ -43,6 +46,9 @@ final class ManyCalls {
         throw new ApiException(INVALID_ARGUMENT,
             place + ".job_id duplicates " + list + "[" + before + "]; send one entry per job").at(place + ".job_id");
       }
+    }
+    if (calls.stream().filter(each -> each.next() != null).count() > CLAIMS_MAX) {
+      throw new ApiException(INVALID_ARGUMENT, list + " must have at most " + CLAIMS_MAX + " entries with claim_next").at(list);
     }
     return calls;
   }

@@ -14,7 +14,7 @@ import org.sqlite.SQLiteErrorCode;
 
 /** What was done to a database beside its servers, which go on with it: slowly, with wrong counts, or until they come to the place. */
 public final class Damage {
-  private static final Pattern CREATED = Pattern.compile("(?m)^\\s*create (?:unique )?(?:index|trigger) (\\w+)");
+  private static final Pattern CREATED = Pattern.compile("(?m)^\\s*create (?:unique |or replace )?(?:index|trigger) (\\w+)");
   private static final Pattern TABLE = Pattern.compile("(?ms)^create table (\\w+) \\((.*?)^\\)");
   private static final Pattern UNIQUE_COLUMN = Pattern.compile("(?m)^ +(\\w+) .* unique,?$");
 

@@ -98,6 +98,8 @@ final class ManyCallsTest {
         completion(jobs.get(0), "\"outcome\": \"passed\", \"claim_next\": {\"queues\": [null]}"));
     refused(api, "complete", "completions", IntStream.range(0, 1_001)
         .mapToObj(i -> completion("job" + i, "\"outcome\": \"passed\"")).toArray(String[]::new));
+    refused(api, "complete", "completions", IntStream.range(0, 101)
+        .mapToObj(i -> completion("job" + i, "\"outcome\": \"passed\", \"claim_next\": {\"queues\": [\"q\"]}")).toArray(String[]::new));
     refused(api, "complete", "completions");
 
     assertThat(database.everything()).isEqualTo(before);

@@ -180,8 +180,9 @@ final class CausesTest {
     database.change("drop index job_unique_key");
     database.change(database.isPostgresql() ? "alter table job disable trigger job_ended" : "drop trigger job_ended");
 
+    String latest = database.isPostgresql() ? "postgresql/0047_batch_counts_expand.sql" : "sqlite/0012_counts_expand.sql";
     assertThat(doctor(database))
-        .containsPattern("fault +schema .*: job_ended \\(\\w+/0012_counts_expand.sql\\), job_unique_key \\(\\w+/0001_jobs.sql\\)\\.");
+        .containsPattern("fault +schema .*: job_ended \\(" + latest + "\\), job_unique_key \\(\\w+/0001_jobs.sql\\)\\.");
   }
 
   @Test

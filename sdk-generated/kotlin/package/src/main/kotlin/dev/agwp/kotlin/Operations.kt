@@ -568,7 +568,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * Requires server 1.3.0 or later.
    *
-   * @param completions The entries, 1 to 1000 (100 before 1.10.0), each for a different job.
+   * @param completions The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
@@ -748,7 +748,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * Requires server 1.3.0 or later.
    *
-   * @param failures The entries, 1 to 1000 (100 before 1.10.0), each for a different job.
+   * @param failures The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:

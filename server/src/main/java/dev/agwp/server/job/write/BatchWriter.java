@@ -45,7 +45,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Group commit: writes concurrent calls in one transaction, with one statement per kind of call (ADR-0015).
+ * Group commit: writes concurrent calls in one transaction, with one statement for up to 128 calls of a kind (ADR-0015).
  *
  * <p>A call that changes no row is {@link RetryAlone}. So is every call of a batch that fails on a constraint or a lock.
  */
@@ -54,9 +54,13 @@ public final class BatchWriter {
   private static final WriteResult RETRY_ALONE = new RetryAlone();
   /** A report of 1,000 small results fits in one transaction. */
   private static final int WEIGHT_MAX = 1_024;
-  /** Limits a batch to about 8 MiB of data, or to claims for about 12,000 jobs. */
+  /** Limits a batch to about 8 MiB of request data, or to claims for about 12,000 jobs. */
   private static final int BYTES_PER_WEIGHT = 8 * 1024;
   private static final int CLAIMED_JOBS_PER_WEIGHT = 12;
+  /** Returned rows are in the heap, with their payloads, before the memory budget can reject them. This many have at most 32 MiB of payloads. */
+  private static final int ROWS_PER_STATEMENT = 128;
+  /** A claim gets its first job regardless of the memory budget. */
+  private static final int WEIGHT_OF_CLAIM = WEIGHT_MAX / ROWS_PER_STATEMENT;
   /** Below this many jobs in the first lane, a second lane only makes batches smaller (ADR-0046). */
   private static final int BACKLOG = 64;
   /** Larger calls are written alone, so that they delay no other call. */
@@ -94,7 +98,11 @@ public final class BatchWriter {
   }
 
   private static int weight(JobCall call) {
-    return Math.max(1, call instanceof Claiming claim ? claim.maxJobs() / CLAIMED_JOBS_PER_WEIGHT : call.bytes() / BYTES_PER_WEIGHT);
+    if (call instanceof Claiming claim) {
+      return Math.max(WEIGHT_OF_CLAIM, claim.maxJobs() / CLAIMED_JOBS_PER_WEIGHT);
+    }
+    boolean claimsNext = call instanceof OfHolder ofHolder && ofHolder.next() != null;
+    return Math.max(claimsNext ? WEIGHT_OF_CLAIM : 1, call.bytes() / BYTES_PER_WEIGHT);
   }
 
   /** SQLite has a single writer, so only PostgreSQL uses the second lane. */
@@ -180,9 +188,13 @@ public final class BatchWriter {
 
   private <C extends OfHolder> void update(
       Transaction tx, List<C> calls, Function<List<C>, List<JobRow>> statement, IdentityHashMap<JobCall, List<JobRow>> jobs) {
-    if (calls.isEmpty()) {
-      return;
+    for (int from = 0; from < calls.size(); from += ROWS_PER_STATEMENT) {
+      updateInOneStatement(tx, calls.subList(from, Math.min(calls.size(), from + ROWS_PER_STATEMENT)), statement, jobs);
     }
+  }
+
+  private <C extends OfHolder> void updateInOneStatement(
+      Transaction tx, List<C> calls, Function<List<C>, List<JobRow>> statement, IdentityHashMap<JobCall, List<JobRow>> jobs) {
     Map<String, JobRow> changed = JobRow.byId(statement.apply(calls));
     List<C> applied = calls.stream().filter(call -> changed.containsKey(call.jobId())).toList();
     applied.forEach(call -> jobs.put(call, List.of(changed.get(call.jobId()))));
