@@ -17,6 +17,7 @@ import java.time.OffsetDateTime;
 import java.util.Base64;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -135,6 +136,7 @@ public final class AttemptsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("The end of the log and the report are sent before the job's timeout")
   void the_end_of_a_log_and_the_report_precede_the_timeout() {
     String jobId = enqueueWith("timeout_seconds: 14, max_attempts: 1");
     start(60);
@@ -191,6 +193,7 @@ public final class AttemptsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("The concurrency key of a cancelled job is released after its handler returns")
   void the_key_of_a_cancelled_job_is_released_after_its_handler_returns() {
     call("updateQueue", "queue: QUEUE, keep_key_after_cancel: true");
     String cancelled = enqueueWith("concurrency_key: deploy");
@@ -211,6 +214,7 @@ public final class AttemptsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("The client runs a schedule, lists workers, appends bytes to a log and reruns a job")
   void the_client_runs_a_schedule_lists_workers_appends_bytes_and_reruns() {
     call("updateSchedule", "schedule: QUEUE, cron: '0 9 1 1 *', paused: true, job: {queue: QUEUE}");
     String jobId = call("runSchedule", "schedule: QUEUE").path("job_id").asText();

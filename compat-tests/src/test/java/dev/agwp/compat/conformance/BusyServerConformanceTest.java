@@ -10,6 +10,7 @@ import dev.agwp.testing.Thorough;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -27,6 +28,7 @@ public final class BusyServerConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A claim honours `Retry-After` on 429 and 503")
   void a_claim_waits_as_long_as_429_and_503_ask() {
     List<Fault> answers = List.of(Fault.ANSWER_429, Fault.UNSENT_503, Fault.PASS);
     AtomicInteger seen = new AtomicInteger();
@@ -44,6 +46,7 @@ public final class BusyServerConformanceTest extends DrivenWorker {
 
   /** No client repeats a fail that may have been taken: the worker does, when it has found the job as it was. */
   @Test
+  @DisplayName("A failure report honours `Retry-After` on 503")
   void a_fail_waits_as_long_as_503_asks() {
     proxy.retryAfter("2");
     faults("/fail ", Fault.UNSENT_503);
@@ -59,6 +62,7 @@ public final class BusyServerConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("Heartbeats honour `Retry-After` on 429 and stay batched")
   void heartbeats_wait_as_long_as_429_asks_and_stay_in_one_call() {
     proxy.retryAfter("1");
     faults("/heartbeat ", Fault.ANSWER_429);
@@ -73,6 +77,7 @@ public final class BusyServerConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A heartbeat is retried before the lease expires, even if `Retry-After` is longer")
   void a_heartbeat_does_not_wait_for_longer_than_its_lease_lasts() {
     proxy.retryAfter("3600");
     faults("/heartbeat ", Fault.UNSENT_503);
@@ -88,6 +93,7 @@ public final class BusyServerConformanceTest extends DrivenWorker {
 
   /** HTTP allows it, and a proxy may send it. */
   @Test
+  @DisplayName("A worker tolerates a date in `Retry-After`")
   void a_date_in_retry_after_does_no_harm() {
     proxy.retryAfter("Wed, 21 Oct 2015 07:28:00 GMT");
     faults("/claim ", Fault.UNSENT_503);

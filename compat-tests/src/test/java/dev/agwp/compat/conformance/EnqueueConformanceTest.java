@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -45,6 +46,7 @@ public final class EnqueueConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("By default, an enqueue has no request ID and is not retried")
   void by_default_an_enqueue_has_no_request_id_and_is_not_retried() {
     faults("POST /v1/jobs", Fault.DROP_ANSWER);
 
@@ -53,6 +55,7 @@ public final class EnqueueConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A client warns once if the server ignores request IDs")
   void a_client_warns_once_if_the_server_ignores_request_ids(@TempDir Path directory) {
     String warning = "the server ignored the request_id of job ";
     enqueueSum(proxy.uri(), "idempotent");

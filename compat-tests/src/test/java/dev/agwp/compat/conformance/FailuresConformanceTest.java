@@ -17,6 +17,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -93,6 +94,7 @@ public final class FailuresConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("Up to `max_abandoned_handlers` hung handlers are abandoned and do not delay shutdown")
   void hung_handlers_are_abandoned_up_to_the_bound_and_do_not_delay_shutdown() {
     String first = enqueueWithTimeout();
     start(startAt(proxy.uri(), 60).put("blocking", true).put("max_abandoned_handlers", 1).put("grace_seconds", 60));
@@ -139,6 +141,7 @@ public final class FailuresConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("`await_job` survives a server restart")
   void awaiting_outlasts_a_server_restart(@TempDir Path directory) {
     ServerProcess server = ServerProcess.start(directory);
     try (AgwpClient own = AgwpClient.builder(server.uri()).build()) {
@@ -159,6 +162,7 @@ public final class FailuresConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("`await_job` fails if the server is unreachable at the timeout or rejects the request")
   void awaiting_fails_if_the_server_is_unreachable_at_its_timeout_or_rejects_the_request() {
     String jobId = enqueue();
     assertThat(driver.ask(awaitOrder(proxy.uri(), "no-such-job", 60)).get("event").asText()).isEqualTo("invalid");

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ public final class KeptLeasesConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("Heartbeats resume with the new fencing token when a worker reclaims a lost job")
   void a_job_that_was_lost_and_is_claimed_again_has_heartbeats_again() {
     String jobId = enqueue();
     start(LEASE_SECONDS, 2);
@@ -61,6 +63,7 @@ public final class KeptLeasesConformanceTest extends DrivenWorker {
   /** One language at a time, and only until two heartbeats have come: other tests need the cores too. */
   @Test
   @ResourceLock("every core")
+  @DisplayName("A handler that saturates the CPU keeps its lease")
   void a_handler_that_burns_every_core_keeps_its_lease(@TempDir Path folder) throws IOException {
     Path enough = folder.toAbsolutePath().resolve("enough");
     String jobId = enqueue();
@@ -79,26 +82,31 @@ public final class KeptLeasesConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A heartbeat is retried if its response body stalls")
   void a_heartbeat_whose_answer_stalls_in_its_body_is_sent_again() {
     assertKeptThough(Fault.STALLED_BODY);
   }
 
   @Test
+  @DisplayName("Heartbeats continue after a malformed HTTP response")
   void an_answer_that_is_no_http_ends_no_heartbeats() {
     assertKeptThough(Fault.TWO_LENGTHS);
   }
 
   @Test
+  @DisplayName("A proxy's 404 page is not treated as a lost claim")
   void a_page_of_a_proxy_that_says_404_is_no_lost_claim() {
     assertKeptThough(Fault.PAGE_404);
   }
 
   @Test
+  @DisplayName("A gateway's JSON 404 with a numeric `code` is not treated as a lost claim")
   void the_json_of_a_gateway_whose_code_is_404_is_no_lost_claim() {
     assertKeptThough(Fault.JSON_404);
   }
 
   @Test
+  @DisplayName("A gateway's JSON 404 with a string `code` is not treated as a lost claim")
   void the_json_of_a_gateway_whose_code_is_a_text_is_no_lost_claim() {
     assertKeptThough(Fault.TEXT_404);
   }
@@ -115,6 +123,7 @@ public final class KeptLeasesConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A worker that is shutting down sends heartbeats during the grace period")
   void a_worker_that_closes_sends_heartbeats_through_its_grace() {
     String jobId = enqueue();
     start(startAt(proxy.uri(), LEASE_SECONDS).put("grace_seconds", 20));
@@ -129,6 +138,7 @@ public final class KeptLeasesConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A worker that is shutting down renews a lease until the handler has stopped")
   void a_worker_that_closes_keeps_a_lease_until_the_handler_has_stopped() {
     String jobId = enqueue();
     start(startAt(proxy.uri(), LEASE_SECONDS).put("stubborn", true));
@@ -148,6 +158,7 @@ public final class KeptLeasesConformanceTest extends DrivenWorker {
 
   /** A worker asks for leases of one length, so it takes two. The long one comes first: what waits for its heartbeat must be woken. */
   @Test
+  @DisplayName("Short and long leases on one client each have their own heartbeat interval")
   void a_short_lease_and_a_long_one_on_one_client_each_have_their_pace() {
     String slow = enqueue();
     start(600);
@@ -166,6 +177,7 @@ public final class KeptLeasesConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A lease survives forward and backward jumps of the wall clock")
   void a_wall_clock_that_jumps_forward_and_back_costs_no_lease(@TempDir Path folder) throws IOException {
     JumpingClock clock = new JumpingClock(folder);
     Driver ordinary = driver;

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -69,6 +70,7 @@ public final class PayloadsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("Without `strict`, a payload that would change is enqueued, and each job type warns once")
   void without_the_strict_option_a_changed_payload_is_enqueued_and_each_job_type_warns_once() {
     List<JsonNode> changed = cases.stream().filter(each -> names(each.path("rejected_by"))).toList();
     String warning = "the payload for queue " + queue + " would not arrive as sent";

@@ -20,6 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -48,6 +49,7 @@ public final class PipelineConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("Queued reports keep their leases, and occupy no slot until the report queue is full")
   void a_slot_is_free_until_the_report_queue_is_full_and_queued_reports_keep_their_leases() {
     List<String> jobs = enqueueInOrder(4);
     queueReports(4, jobs.subList(0, 2));
@@ -94,6 +96,7 @@ public final class PipelineConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("Another worker reruns the jobs whose reports were queued in a killed worker")
   void the_queued_reports_of_a_killed_worker_are_redone_by_another() {
     List<String> jobs = enqueueInOrder(2);
     queueReports(4, jobs);
@@ -169,6 +172,7 @@ public final class PipelineConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("Prefetched jobs keep their leases, start in order and are released on shutdown")
   void prefetched_jobs_keep_their_leases_start_in_order_and_are_released_on_shutdown() {
     List<String> jobs = enqueueInOrder(4);
     start(startAt(proxy.uri(), 4).put("prefetch", 2).put("grace_seconds", 30));

@@ -10,6 +10,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -27,6 +28,7 @@ public final class QueueFeaturesConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("Concurrency limits and keys apply even if the worker has free slots")
   void a_worker_with_room_gets_no_more_than_the_limits_let() {
     call("updateQueue", "queue: QUEUE, concurrency_limit: 2");
     List<String> jobs = jobs("concurrency_key: a", "concurrency_key: a", "concurrency_key: b", "concurrency_key: c");
@@ -42,6 +44,7 @@ public final class QueueFeaturesConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("Jobs are searched by label, outcome, text and creation time, and counted by label")
   void jobs_are_found_and_counted_by_labels_and_by_what_became_of_them() {
     List<String> jobs = jobs("labels: [commit=a+b, nightly]", "labels: [nightly]");
     start(60);
@@ -59,6 +62,7 @@ public final class QueueFeaturesConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A bulk cancellation counts its jobs in a dry run, then stops a running handler")
   void a_change_of_many_says_first_how_many_and_stops_the_handler_of_one() {
     List<String> jobs = jobs("labels: [old]", "labels: [old]", "labels: [new]");
     start(6);
@@ -72,6 +76,7 @@ public final class QueueFeaturesConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A schedule lists its next runs, and an update preserves omitted fields")
   void a_schedule_tells_its_next_runs_and_a_change_keeps_what_it_does_not_name() {
     call("updateSchedule", "schedule: QUEUE, cron: '0 9 1 1 *', time_zone: Asia/Tokyo, missed_runs: skip, paused: true, job: {queue: QUEUE}");
 
@@ -84,6 +89,7 @@ public final class QueueFeaturesConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A job runs if its dependency passes, and is cancelled if its dependency fails")
   void a_job_runs_after_one_that_passed_and_is_cancelled_after_one_that_did_not() {
     List<String> jobs = jobs("name: build", "name: test, after: [build]", "after: [test]");
     start(60, 3);
@@ -98,6 +104,7 @@ public final class QueueFeaturesConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("Watching events resumes from the previous response's `last_seq`")
   void events_are_followed_from_where_the_last_answer_ended() {
     JsonNode before = call("watchEvents", "queue: QUEUE, wait_seconds: 0");
     String jobId = enqueue();
@@ -111,6 +118,7 @@ public final class QueueFeaturesConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A job follows its queue's retry settings and leaves a dead letter")
   void a_job_is_retried_as_its_queue_says_and_leaves_a_dead_letter() {
     call("updateQueue", "queue: QUEUE, max_attempts: 2, retry_delay_seconds: 1, dead_letter_queue: QUEUE.dead");
     String jobId = call("enqueueJob", "queue: QUEUE").get("job_id").asText();

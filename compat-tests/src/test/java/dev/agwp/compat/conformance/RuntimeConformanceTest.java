@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -48,6 +49,7 @@ public final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("Heartbeats, completions and failure reports carry the claim's fencing token")
   void every_call_carries_the_token_of_its_claim() {
     String jobId = enqueue();
     start(3);
@@ -66,6 +68,7 @@ public final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("U+0000 in a progress message is replaced, so the heartbeat succeeds")
   void a_message_of_progress_that_no_server_stores_costs_no_heartbeat() {
     String jobId = enqueue();
     start(3);
@@ -78,6 +81,7 @@ public final class RuntimeConformanceTest extends DrivenWorker {
 
   @Test
   @Thorough
+  @DisplayName("With `wait_seconds` 0, a worker polls at most ten times a second")
   void a_worker_that_lets_no_claim_wait_asks_ten_times_a_second_at_most() {
     long began = System.nanoTime();
     start(startAt(proxy.uri(), 60).put("wait_seconds", 0));
@@ -88,6 +92,7 @@ public final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A completion whose response was lost is stored once")
   void a_completion_whose_answer_was_lost_is_taken_once() {
     faults("/complete", Fault.DROP_ANSWER);
     String jobId = enqueue();
@@ -104,6 +109,7 @@ public final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A worker that has reached the server keeps claiming after a 404 response from a proxy")
   void a_worker_that_was_answered_before_outlives_the_404_of_a_proxy() {
     faults("/claim", Fault.PASS, Fault.PAGE_404);
     start(startAt(proxy.uri(), 60).put("wait_seconds", 0));
@@ -113,17 +119,20 @@ public final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A completion is retried after a 404 response from a proxy")
   void a_completion_that_meets_the_404_of_a_proxy_is_sent_again_as_it_was() {
     assertPassesThough(Fault.PAGE_404);
   }
 
   @Test
+  @DisplayName("A completion is retried after a 408 response from a proxy")
   void a_completion_that_came_too_slowly_for_a_proxy_is_sent_again_as_it_was() {
     // Twice: the library below may send it once more by itself.
     assertPassesThough(Fault.PAGE_408, Fault.PAGE_408);
   }
 
   @Test
+  @DisplayName("A claim is retried if the server times out reading the request")
   void a_claim_that_came_too_slowly_for_the_server_ends_no_worker() {
     faults("/claim", Fault.SLOW_BODY);
     String jobId = enqueue();
@@ -134,11 +143,13 @@ public final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A completion is retried if the server times out reading the request")
   void a_completion_that_came_too_slowly_for_the_server_is_sent_again_as_it_was() {
     assertPassesThough(Fault.SLOW_BODY);
   }
 
   @Test
+  @DisplayName("A completion is retried after a 200 response that came from a gateway")
   void a_completion_that_a_gateway_answers_with_200_is_sent_again_as_it_was() {
     assertPassesThough(Fault.JSON_200);
   }
@@ -157,6 +168,7 @@ public final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A failure report whose response was lost is not sent twice")
   void a_fail_whose_answer_was_lost_is_not_repeated() {
     faults("/fail", Fault.DROP_ANSWER);
     String jobId = enqueue();
@@ -171,6 +183,7 @@ public final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A claim whose response was lost is recovered without using another attempt")
   void a_claim_whose_answer_was_lost_strands_no_job() {
     faults("/claim", Fault.DROP_ANSWER);
     String jobId = enqueue();
@@ -186,6 +199,7 @@ public final class RuntimeConformanceTest extends DrivenWorker {
   /** In one worker leases differ in what is left of them: a claim whose answer was lost is answered again as it was, and not renewed. */
   @Test
   @Extended
+  @DisplayName("A lease that arrives almost expired is renewed in time, independently of a new lease")
   void a_lease_that_comes_nearly_spent_and_a_whole_one_in_one_worker_each_have_their_pace() {
     Duration lease = Duration.ofSeconds(9);
     String spent = enqueue();
@@ -222,6 +236,7 @@ public final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A heartbeat without a response is not treated as a lost claim")
   void a_heartbeat_without_an_answer_is_unknown_and_not_a_loss() {
     String jobId = enqueue();
     AtomicInteger dropped = new AtomicInteger();
@@ -237,6 +252,7 @@ public final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A heartbeat that races the job's completion is not treated as a lost claim")
   void a_heartbeat_that_races_its_own_completion_is_no_loss() {
     CountDownLatch completed = new CountDownLatch(1);
     CountDownLatch held = new CountDownLatch(1);
@@ -263,6 +279,7 @@ public final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A worker that was paused past its lease cannot complete its successor's claim")
   void a_worker_that_was_paused_past_its_lease_can_do_no_harm() {
     String jobId = enqueue();
     start(2);
@@ -282,6 +299,7 @@ public final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("Cancelling a job stops its handler, and the worker reports nothing")
   void a_cancelled_job_stops_its_handler_and_nothing_is_reported() {
     String jobId = enqueue();
     start(3);
@@ -296,6 +314,7 @@ public final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A draining worker releases its claims")
   void a_draining_worker_hands_its_claims_back() {
     String jobId = enqueue();
     start(60);
@@ -311,6 +330,7 @@ public final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A handler's error fails the attempt with `handler_failed`")
   void a_handler_that_fails_ends_in_fail() {
     String jobId = enqueue();
     start(60);
@@ -324,6 +344,7 @@ public final class RuntimeConformanceTest extends DrivenWorker {
 
   /** A claim that its worker cannot read holds all its jobs until their leases run out, and again at each attempt. */
   @Test
+  @DisplayName("Payloads with extreme numbers, keys or nesting reach their handlers and do not block other jobs")
   void a_payload_at_the_limits_of_json_reaches_its_handler_and_so_do_the_jobs_beside_it() throws IOException, InterruptedException {
     String keysOfOneHash = IntStream.range(512, 1024)
         .mapToObj(bits -> "\"" + Integer.toBinaryString(bits).replace("0", "Aa").replace("1", "B@") + "\":1").collect(joining(",", "{", "}"));
@@ -349,6 +370,7 @@ public final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A worker tolerates unknown fields and values from a newer server")
   void a_worker_survives_answers_of_tomorrow() {
     try (TomorrowServer tomorrow = new TomorrowServer(SharedServer.uri())) {
       String jobId = enqueue();

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -39,6 +40,7 @@ public final class SharedCallsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("Concurrent reports are batched, and the same requests claim the next jobs")
   void reports_of_one_moment_go_in_few_calls_and_bring_the_next_jobs() {
     List<String> first = enqueue(AT_ONCE);
     start(60, AT_ONCE);
@@ -58,6 +60,7 @@ public final class SharedCallsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A stalled report does not block other reports")
   void no_report_waits_for_the_answer_to_another() {
     CountDownLatch others = new CountDownLatch(1);
     List<String> jobs = enqueue(3);
@@ -83,6 +86,7 @@ public final class SharedCallsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A lease is renewed until the server acknowledges the report")
   void a_claim_is_kept_until_its_report_is_answered() {
     CountDownLatch kept = new CountDownLatch(1);
     proxy.faults(request -> {
@@ -108,6 +112,7 @@ public final class SharedCallsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A rejected report does not affect the other reports in its batch")
   void a_report_that_is_refused_among_others_harms_none_of_them() {
     List<String> jobs = enqueue(AT_ONCE);
     String cancelled = jobs.get(3);
@@ -130,6 +135,7 @@ public final class SharedCallsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A batch of completions whose response was lost is stored once, and the jobs that it claimed are recovered")
   void reports_whose_common_answer_was_lost_are_taken_once_and_strand_no_next_job() {
     faults(COMPLETE_MANY, Fault.DROP_ANSWER);
     List<String> first = enqueue(AT_ONCE);
@@ -149,6 +155,7 @@ public final class SharedCallsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A batch of failure reports whose response was lost is not sent twice")
   void failures_whose_common_answer_was_lost_are_not_repeated() {
     List<String> jobs = enqueue(AT_ONCE);
     faults(FAIL_MANY, Fault.DROP_ANSWER);
@@ -168,6 +175,7 @@ public final class SharedCallsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A worker's heartbeats share one request")
   void the_heartbeats_of_a_worker_go_in_one_call() {
     List<String> jobs = enqueue(3);
     start(6, 3);
@@ -183,6 +191,7 @@ public final class SharedCallsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("Heartbeats set `omit_payload`")
   void a_heartbeat_does_not_ask_for_the_payload_again() {
     String jobId = enqueue(1).get(0);
     start(3, 1);
@@ -194,6 +203,7 @@ public final class SharedCallsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A worker detects a server without batch operations and falls back to individual reports")
   void a_server_that_takes_one_report_a_call_is_found_out_once() {
     withoutCallsForMany();
     List<String> first = enqueue(AT_ONCE);
@@ -210,6 +220,7 @@ public final class SharedCallsConformanceTest extends DrivenWorker {
 
   @Test
   @Thorough
+  @DisplayName("After a server upgrade, a worker tries batching again once two lease periods have passed")
   void a_server_that_is_upgraded_gets_calls_for_many_after_two_leases() {
     Unfenced unfenced = new Unfenced();
     try (Between old = new Between(SharedServer.uri(), unfenced)) {

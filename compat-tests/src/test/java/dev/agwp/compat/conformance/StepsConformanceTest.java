@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -65,6 +66,7 @@ public final class StepsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A step name used twice in one attempt is an error")
   void a_name_used_twice_in_one_attempt_is_an_error() {
     String jobId = running();
     step(jobId, "export", IntNode.valueOf(1));
@@ -114,6 +116,7 @@ public final class StepsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("The worker reports nothing if a handler catches the signal to wait for children")
   void a_handler_that_swallows_the_wait_reports_nothing() {
     String jobId = running();
 
@@ -123,6 +126,7 @@ public final class StepsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A heartbeat that races the wait for children is not treated as a lost claim")
   void a_heartbeat_that_races_the_wait_is_not_a_lost_claim() {
     String jobId = enqueue();
     start(6);
@@ -173,6 +177,7 @@ public final class StepsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A step's request is retried after a 404 response from a proxy")
   void a_step_is_retried_after_the_404_page_of_a_proxy() {
     String jobId = running();
     faults("/steps", Fault.PAGE_404, Fault.PASS, Fault.PAGE_404);

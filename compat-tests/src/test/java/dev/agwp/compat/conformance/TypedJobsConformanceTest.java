@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -58,6 +59,7 @@ public final class TypedJobsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A job type supplies a new job's queue, payload and defaults")
   void a_job_type_supplies_the_queue_payload_and_defaults_of_an_enqueue() {
     JsonNode byDefault = job(enqueueSum(Driver.order("enqueue_sum")));
     JsonNode overridden = job(enqueueSum(Driver.order("enqueue_sum").put("priority", 0)));
@@ -137,6 +139,7 @@ public final class TypedJobsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A failed outcome and an invalid payload are final; other errors are retried")
   void a_failed_outcome_and_an_invalid_payload_are_final_and_other_errors_are_retried() {
     serve(0);
     List<String> failures = List.of(script("action: return_failed"), script("action: raise_failed"));
@@ -163,6 +166,7 @@ public final class TypedJobsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("`await_job` returns the finished job, or the unfinished job after the timeout")
   void awaiting_returns_the_finished_job_or_the_unfinished_one_after_the_timeout() {
     String jobId = enqueueSum(Driver.order("enqueue_sum"));
 
@@ -180,6 +184,7 @@ public final class TypedJobsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("SIGTERM stops new claims and lets a running handler finish")
   void sigterm_stops_claiming_and_lets_a_running_handler_finish() throws IOException {
     Driver worker = serve(30);
     Path finish = directory.resolve("finish");
@@ -200,6 +205,7 @@ public final class TypedJobsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("SIGINT releases a job that outlasts the grace period")
   void sigint_releases_a_job_that_outlasts_the_grace_period() {
     Driver worker = serve(1);
     String running = script("action: wait, until: '" + directory.resolve("never") + "'");
@@ -212,6 +218,7 @@ public final class TypedJobsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("The server and `agwp verify` accept statements signed with Ed25519 or ECDSA keys")
   void statements_signed_with_either_kind_of_key_pass_the_server_and_agwp_verify() throws IOException {
     serve(0);
     String data =
@@ -238,6 +245,7 @@ public final class TypedJobsConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("Every SDK verifies this SDK's signatures, and rejects a wrong key or a modified statement")
   void every_sdk_verifies_what_this_one_signs_and_rejects_another_key_or_a_changed_statement() throws IOException {
     String statement = "{\"_type\":\"https://in-toto.io/Statement/v1\",\"subject\":[{\"digest\":{\"gitCommit\":\"" + COMMIT
         + "\"}}],\"predicateType\":\"https://example.com/größe\"}";

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -79,6 +80,7 @@ public record UpgradeConformanceTest(String language) implements ConformanceTabl
   }
 
   @Test
+  @DisplayName("A worker keeps its leases through a server upgrade from 1.0.0, and then starts batching")
   void an_upgrade_from_the_first_release_costs_no_lease_and_brings_calls_for_many() {
     WorkerOfBothAges worker = WORKERS.get(language);
 

@@ -16,8 +16,10 @@ import dev.agwp.compat.conformance.TypedJobsConformanceTest;
 import dev.agwp.compat.conformance.UpgradeConformanceTest;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -25,6 +27,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The page of {@link ConformanceTable}. It is read too, so that what a run has not tried stays as the last one found it. */
@@ -37,11 +40,11 @@ final class ConformancePage {
   private static final Pattern NUMBER = Pattern.compile(" \\((\\d+)\\)$");
   private static final List<Map.Entry<String, Class<?>>> SECTIONS = List.of(
       Map.entry("Claims and reports", RuntimeConformanceTest.class),
-      Map.entry("Leases are kept", KeptLeasesConformanceTest.class),
-      Map.entry("A server that asks for time", BusyServerConformanceTest.class),
-      Map.entry("Many in one call", SharedCallsConformanceTest.class),
-      Map.entry("A server that is upgraded", UpgradeConformanceTest.class),
-      Map.entry("What queues offer", QueueFeaturesConformanceTest.class),
+      Map.entry("Heartbeats and leases", KeptLeasesConformanceTest.class),
+      Map.entry("Rate limiting and overload", BusyServerConformanceTest.class),
+      Map.entry("Batching", SharedCallsConformanceTest.class),
+      Map.entry("Server upgrades", UpgradeConformanceTest.class),
+      Map.entry("Queue features", QueueFeaturesConformanceTest.class),
       Map.entry("Timeouts, logs and postponement", AttemptsConformanceTest.class),
       Map.entry("Typed jobs, middleware, signals and attestations", TypedJobsConformanceTest.class),
       Map.entry("Asynchronous completion and prefetch", PipelineConformanceTest.class),
@@ -50,11 +53,15 @@ final class ConformancePage {
       Map.entry("Request IDs, outbox rows and sequences", EnqueueConformanceTest.class),
       Map.entry("Steps and children", StepsConformanceTest.class));
   private static final String HEAD = """
-      # What each language has
+      # SDK conformance
 
-      Each row is a test of [the conformance suite](../compat-tests/drivers.md), with a real worker process and a real server;
-      `yes` is a test that passed. The run writes this page, and fails when it says otherwise.
+      These tables show the behaviour that is tested in every SDK. Each row is a scenario that runs an SDK's client or worker in its own process
+      against a real server, and `yes` means that the scenario passed. A report is the request in which a worker completes or fails a job.
+
+      The [conformance suite](../compat-tests/drivers.md) generates this page, and fails if the page is out of date.
       """;
+  private static final Map<String, String> SCENARIOS_BY_TITLE = SECTIONS.stream().flatMap(section -> scenarios(section.getValue()))
+      .collect(Collectors.toMap(ConformancePage::title, Method::getName));
 
   private ConformancePage() {}
 
@@ -65,15 +72,19 @@ final class ConformancePage {
     Map<String, String> notes = NOTE.matcher(page).results().collect(Collectors.toMap(note -> note.group(1), note -> note.group(2)));
     Map<Cell, String> cells = new HashMap<>();
     List<String> languages = List.of();
-    for (String line : page.lines().filter(each -> each.startsWith("| ") && !each.startsWith("| ---")).toList()) {
+    for (String line : page.lines().filter(each -> !each.startsWith("| ---")).toList()) {
+      if (!line.startsWith("| ")) {
+        languages = List.of();
+        continue;
+      }
       List<String> row = Stream.of(line.substring(1).split("\\|")).map(String::strip).toList();
-      if (row.get(0).equals("promise")) {
-        languages = row;
+      if (languages.isEmpty()) {
+        languages = row.stream().map(heading -> heading.toLowerCase(Locale.ROOT)).toList();
         continue;
       }
       for (int i = 1; i < row.size(); i++) {
         String said = NUMBER.matcher(row.get(i)).replaceAll(number -> Matcher.quoteReplacement(BECAUSE + notes.get(number.group(1))));
-        cells.put(new Cell(row.get(0).replace(' ', '_'), languages.get(i)), said);
+        cells.put(new Cell(scenarioOf(row.get(0)), languages.get(i)), said);
       }
     }
     return cells;
@@ -88,17 +99,37 @@ final class ConformancePage {
     StringBuilder page = new StringBuilder(HEAD);
     for (Map.Entry<String, Class<?>> section : SECTIONS) {
       page.append("\n## ").append(section.getKey()).append("\n\n");
-      page.append(row("promise", languages, language -> language)).append(row("---", languages, language -> "---"));
-      scenarios(section.getValue()).filter(known::contains).forEach(scenario -> page.append(
-          row(scenario.replace('_', ' '), languages, language -> numbered(cells.getOrDefault(new Cell(scenario, language), NOT_RUN), notes))));
+      page.append(row("Scenario", languages, ConformancePage::heading)).append(row("---", languages, language -> "---"));
+      scenarios(section.getValue()).filter(test -> known.contains(test.getName())).forEach(test -> page.append(
+          row(title(test), languages, language -> numbered(cells.getOrDefault(new Cell(test.getName(), language), NOT_RUN), notes))));
     }
     page.append(notes.isEmpty() ? "" : "\n## Notes\n\n");
     notes.forEach(note -> page.append(notes.indexOf(note) + 1).append(". ").append(note).append('\n'));
     return page.toString();
   }
 
-  private static Stream<String> scenarios(Class<?> tests) {
-    return Stream.of(tests.getDeclaredMethods()).filter(method -> method.isAnnotationPresent(Test.class)).map(Method::getName).sorted();
+  private static Stream<Method> scenarios(Class<?> tests) {
+    return Stream.of(tests.getDeclaredMethods()).filter(method -> method.isAnnotationPresent(Test.class))
+        .sorted(Comparator.comparing(ConformancePage::title));
+  }
+
+  /** Returns the test's display name, or else its method name as a sentence. */
+  private static String title(Method test) {
+    DisplayName displayName = test.getAnnotation(DisplayName.class);
+    return displayName == null ? capitalized(test.getName().replace('_', ' ')) : displayName.value();
+  }
+
+  /** An unknown title is read as a method name, so that a scenario keeps its results when it gains a display name. */
+  private static String scenarioOf(String title) {
+    return SCENARIOS_BY_TITLE.getOrDefault(title, title.toLowerCase(Locale.ROOT).replace(' ', '_'));
+  }
+
+  private static String heading(String language) {
+    return language.equals("typescript") ? "TypeScript" : capitalized(language);
+  }
+
+  private static String capitalized(String text) {
+    return Character.toUpperCase(text.charAt(0)) + text.substring(1);
   }
 
   private static String row(String first, List<String> languages, Function<String, String> cell) {

@@ -52,8 +52,8 @@ public final class ConformanceTable implements BeforeEachCallback, AfterEachCall
       cells.putAll(SHOWN);
       String made = ConformancePage.write(cells);
       Files.writeString(MADE, made);
-      assertThat(made).withFailMessage(() -> "the run makes another table than the committed one, in " + differences(made, committed)
-          + ". Take it: cp compat-tests/target/conformance.md sdk-generated/").isEqualTo(committed);
+      assertThat(made).withFailMessage(() -> "conformance.md is out of date; the first differences are " + differences(made, committed)
+          + ". To update it: cp compat-tests/target/conformance.md sdk-generated/").isEqualTo(committed);
     }
   }
 
