@@ -25,6 +25,13 @@ public final class DocsResource {
   private static final Map<String, String> ASSETS = Map.of(
       "swagger-ui.css", "text/css; charset=utf-8",
       "swagger-ui-bundle.js", "text/javascript; charset=utf-8");
+  private static final String INTRODUCTION = """
+      AGWP is a job queue. A producer enqueues a job; a worker claims the job under a lease, sends heartbeats, and then completes or fails it.
+      Delivery is at least once, and a fencing token rejects the calls of a worker whose claim has been replaced.
+
+      <details><summary>Terms and conventions: fencing tokens, attestations, formats, errors, authentication and limits</summary>
+
+      """;
 
   private final Contract contract;
   private final Webjar swaggerUi = new Webjar("swagger-ui");
@@ -62,7 +69,10 @@ public final class DocsResource {
     return text("docs.js");
   }
 
-  /** The contract with this server as the only one, so that trying a call out calls the server the page came from. */
+  /**
+   * The contract as /docs displays it. This server is the only one listed, so that "Try it out" calls it. The long description is collapsed, so that
+   * the operations start on the first screen.
+   */
   @GET
   @Path("docs/openapi.json")
   @Produces(MediaType.APPLICATION_JSON)
@@ -70,6 +80,8 @@ public final class DocsResource {
     return files.toAnswer(context, "openapi.json", () -> {
       ObjectNode here = contract.document().deepCopy();
       here.putArray("servers").addObject().put("url", "/");
+      ObjectNode info = (ObjectNode) here.get("info");
+      info.put("description", INTRODUCTION + info.get("description").asText() + "\n</details>");
       return here.toString().getBytes(StandardCharsets.UTF_8);
     });
   }

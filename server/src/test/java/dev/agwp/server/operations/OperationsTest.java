@@ -265,6 +265,16 @@ final class OperationsTest {
   }
 
   @Test
+  void the_reference_opens_with_a_short_introduction_and_collapses_the_whole_description() {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      String[] visibleAndCollapsed = database.serve().get("/docs/openapi.json").json().at("/info/description").asText().split("<details>");
+
+      assertThat(visibleAndCollapsed[0]).hasSizeBetween(100, 400);
+      assertThat(visibleAndCollapsed[1]).contains(Contract.load().document().at("/info/description").asText()).endsWith("</details>");
+    }
+  }
+
+  @Test
   void what_stands_beside_the_contract_answers_whatever_is_accepted_and_head() {
     try (TestDatabase database = TestDatabase.sqlite()) {
       Api api = database.serve();
