@@ -87,7 +87,6 @@
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
     <awaitility.version>4.3.0</awaitility.version>
-    <spring-boot.version>3.5.7</spring-boot.version>
     <selenium.version>4.53.0</selenium.version>
     <axe.version>4.10.2</axe.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
