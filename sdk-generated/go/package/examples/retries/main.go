@@ -25,12 +25,12 @@ func main() {
 }
 
 func enqueue(ctx context.Context, client *agwp.Client) (*agwp.Job, error) {
-	patient, err := client.With(agwp.WithTriesMax(10), agwp.WithRequestTimeout(5*time.Second))
+	retrying, err := client.With(agwp.WithTriesMax(10), agwp.WithRequestTimeout(5*time.Second))
 	if err != nil {
 		return nil, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, time.Minute) // For all tries together.
 	defer cancel()
 	// With a RequestId, a lost response is retried too, and creates no second job.
-	return patient.EnqueueJob(ctx, agwp.EnqueueJobRequest{Queue: "reports", RequestId: agwp.Ptr("report:2026-12")})
+	return retrying.EnqueueJob(ctx, agwp.EnqueueJobRequest{Queue: "reports", RequestId: agwp.Ptr("report:2026-12")})
 }

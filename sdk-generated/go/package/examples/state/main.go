@@ -18,18 +18,18 @@ func main() {
 		log.Fatal(err)
 	}
 	for _, jobID := range os.Args[1:] {
-		if err := tell(context.Background(), client, jobID); err != nil {
+		if err := printState(context.Background(), client, jobID); err != nil {
 			log.Fatal(err)
 		}
 	}
 }
 
-func tell(ctx context.Context, client *agwp.Client, jobID string) error {
+func printState(ctx context.Context, client *agwp.Client, jobID string) error {
 	job, err := client.GetJob(ctx, jobID)
-	var unknown *agwp.NoAnswerError
+	var noResponse *agwp.NoAnswerError
 	switch {
-	case errors.As(err, &unknown):
-		fmt.Println("retry later:", unknown)
+	case errors.As(err, &noResponse):
+		fmt.Println("retry later:", noResponse)
 	case errors.Is(err, &agwp.Error{Code: agwp.CodeNotFound}):
 		fmt.Println("no such job")
 	case err != nil:

@@ -6,7 +6,7 @@ import dev.agwp.sdk.NoAnswerException;
 import dev.agwp.sdk.model.Job;
 import java.time.Duration;
 
-/** What a caller does about errors, and about repeats. */
+/** Handles errors, and overrides the retry settings for one call. */
 final class ErrorsExample {
   private ErrorsExample() {}
 
@@ -14,8 +14,8 @@ final class ErrorsExample {
     // tag::errors
     try {
       return client.getJob(jobId).getState();
-    } catch (NoAnswerException unknown) {
-      return "unknown: " + unknown.getMessage();
+    } catch (NoAnswerException noResponse) {
+      return "retry later: " + noResponse.getMessage();
     } catch (AgwpException rejected) {
       if ("unknown_job".equals(rejected.reason())) {
         return "no such job";

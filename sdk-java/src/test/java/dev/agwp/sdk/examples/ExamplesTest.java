@@ -96,7 +96,7 @@ final class ExamplesTest {
       assertThat(ErrorsExample.atOnce(client, job.getJobId())).isEqualTo(job);
       assertThat(ErrorsExample.stateOf(client, job.getJobId())).isEqualTo(JobState.QUEUED);
       assertThat(ErrorsExample.stateOf(client, "none")).isEqualTo("no such job");
-      assertThat(ErrorsExample.stateOf(ofNobody, "none")).startsWith("unknown: no response from");
+      assertThat(ErrorsExample.stateOf(ofNobody, "none")).startsWith("retry later: no response from");
     }
   }
 

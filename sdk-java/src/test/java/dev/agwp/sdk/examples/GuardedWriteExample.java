@@ -6,11 +6,11 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
-/** A handler's write to a database of its own that a paused worker cannot spoil. */
+/** Fences a handler's write to its own database, so that a stale worker cannot overwrite it. */
 public final class GuardedWriteExample {
   private GuardedWriteExample() {}
 
-  /** @return false when a later claim has written: nothing was stored */
+  /** @return false, without storing anything, if a later claim has already written */
   public static boolean write(String url, String jobId, long fencingToken, String body) throws SQLException {
     // tag::guard
     try (Connection connection = DriverManager.getConnection(url)) {

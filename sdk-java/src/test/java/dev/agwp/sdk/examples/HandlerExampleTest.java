@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** How users test a handler of theirs. */
+/** Tests a handler against a temporary server. */
 final class HandlerExampleTest {
   private final JobHandler checkFile = job -> Outcome.failed(job.payload().get("path") + " is empty");
 

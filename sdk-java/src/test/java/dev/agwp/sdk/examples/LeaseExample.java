@@ -9,7 +9,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 
-/** A program that changes files nobody else may change meanwhile, and has the change validated. */
+/** Leases files, integrates a change to them and enqueues its validation. */
 final class LeaseExample {
   private LeaseExample() {}
 
@@ -18,7 +18,7 @@ final class LeaseExample {
     try (AgwpClient client = AgwpClient.builder(server).build();
         FileLease lease = FileLease.builder(client, "acme/site", "editor-1", List.of("docs/", "src/main.c"))
             .maxWait(Duration.ofSeconds(30))
-            .onLost(why -> System.err.println("stop changing files: " + why))
+            .onLost(reason -> System.err.println("lease lost, stop editing: " + reason))
             .acquire()) {
       return client.integrate(new IntegrateRequest()
           .repo("acme/site")

@@ -7,7 +7,7 @@ import dev.agwp.sdk.Queries.ListJobsQuery;
 import dev.agwp.sdk.model.Job;
 import java.util.concurrent.CompletableFuture;
 
-/** Goes through a list, and waits for a job without blocking its caller. */
+/** Iterates over a paginated list, and waits for a job without blocking its caller. */
 final class OperatorExample {
   private OperatorExample() {}
 

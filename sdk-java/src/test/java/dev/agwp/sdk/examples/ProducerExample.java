@@ -7,7 +7,7 @@ import dev.agwp.sdk.model.Job;
 import java.net.URI;
 import java.util.Map;
 
-/** A producer that enqueues a job once, however often it runs. */
+/** Enqueues a job unless an unfinished job has the same key. */
 final class ProducerExample {
   private ProducerExample() {}
 

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A verdict with signed evidence, and who checks it later. */
+/** Signs an attestation in a handler, and verifies it later. */
 final class SignedEvidenceExample {
   private SignedEvidenceExample() {}
 

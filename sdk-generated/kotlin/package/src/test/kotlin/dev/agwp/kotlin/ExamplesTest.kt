@@ -31,13 +31,13 @@ class ExamplesTest {
     working.cancelAndJoin()
     assertEquals("succeeded", stateOf(client, job.jobId))
     assertEquals("no such job", stateOf(client, "none"))
-    assertTrue(stateOf(AgwpClient("http://127.0.0.1:2", triesMax = 1), "none").startsWith("unknown: no response from"))
+    assertTrue(stateOf(AgwpClient("http://127.0.0.1:2", triesMax = 1), "none").startsWith("retry later: no response from"))
 
     // tag::retries
-    val once = client.with(requestTimeout = 2.seconds, triesMax = 1).getJob(job.jobId)
-    val soon = withTimeout(10.seconds) { client.getJob(job.jobId) }
+    val withoutRetries = client.with(requestTimeout = 2.seconds, triesMax = 1).getJob(job.jobId)
+    val withDeadline = withTimeout(10.seconds) { client.getJob(job.jobId) }
     // end::retries
-    assertEquals(once, soon)
+    assertEquals(withoutRetries, withDeadline)
   }
 
   // tag::worker
@@ -56,8 +56,8 @@ class ExamplesTest {
   suspend fun stateOf(client: AgwpClient, jobId: String): String =
     try {
       client.getJob(jobId).state
-    } catch (unknown: NoAnswerException) {
-      "unknown: ${unknown.message}"
+    } catch (noResponse: NoAnswerException) {
+      "retry later: ${noResponse.message}"
     } catch (rejected: AgwpException) {
       if (rejected.reason == "unknown_job") "no such job" else throw rejected
     }
@@ -65,7 +65,7 @@ class ExamplesTest {
 
   // tag::test
   @Test
-  fun a_missing_file_is_tried_again() = runBlocking {
+  fun a_missing_file_is_retried() = runBlocking {
     TestServer.start().use { server ->
       val job = server.client.enqueueJob(queue = "validate", payload = mapOf("path" to "missing.txt"))
 
