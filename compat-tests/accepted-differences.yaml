@@ -114,3 +114,20 @@
   was: "200"
   is: "409 failed_precondition"
   justification: The accepted Statement v0.1 has already completed the same job.
+
+- releases: [1.0.0, 1.1.0, 1.2.0, 1.3.0, 1.4.0, 1.5.0, 1.6.0, 1.7.0, 1.8.0, 1.9.0]
+  exchanges: (json|protobuf)\.claimJob\.max_jobs/one-beyond
+  place: status
+  was: "400"
+  is: "200"
+  justification: A claim for 101 jobs is within the limit now.
+
+- releases: [1.0.0, 1.1.0, 1.2.0, 1.3.0, 1.4.0, 1.5.0, 1.6.0, 1.7.0, 1.8.0, 1.9.0]
+  exchanges: (json|protobuf)\.claimJob\.max_jobs/most
+  place: body\.jobs
+  justification: The accepted claim for 101 jobs has already claimed the remaining jobs.
+
+- releases: [1.3.0, 1.4.0, 1.5.0, 1.6.0, 1.7.0, 1.8.0, 1.9.0]
+  exchanges: (json|protobuf)\.(completeJobs\.completions|failJobs\.failures)/one-beyond
+  place: body\.errors\[0]\.field
+  justification: A list of 101 entries is within the limit now. The request is still rejected with 400, because the entries name the same job.

@@ -92,7 +92,7 @@ public final class TypedJobsConformanceTest extends DrivenWorker {
 
     assertThat(awaitResult("product", product, 28)).isEqualTo(message("result: 14"));
     assertThat(awaitResult("quotient", quotient, 28)).isEqualTo(message("result: {quotient: 3, remainder: 1}"));
-    assertThat(List.of(passed(product), passed(quotient), passed(sum))).extracting(job -> job.path("type").asText() + job.get("result"))
+    assertThat(List.of(passed(product), passed(quotient), passed(sum))).extracting(job -> job.path("type").asText("") + job.get("result"))
         .containsExactly("product{\"value\":14}", "quotient{\"quotient\":3,\"remainder\":1}", "{\"value\":3}");
   }
 
@@ -103,7 +103,7 @@ public final class TypedJobsConformanceTest extends DrivenWorker {
 
     await().atMost(WITHIN).until(() -> job(unknown), job -> describe(job, "/attempts_used").matches("queued [2-9] 0"));
 
-    assertThat(job(unknown).has("last_error")).isFalse();
+    assertThat(job(unknown).hasNonNull("last_error")).isFalse();
     assertThat(new String(client.getJobLog(unknown, new GetJobLogQuery().attempt(1L)).getData(), UTF_8))
         .isEqualTo("outer(inner(This worker has no handler for the type power, so it postponed the job by 1 s.\n))");
     passed(enqueueNamed("product", 1, 2));

@@ -76,6 +76,8 @@ final class Stage {
     values.put("queues", operation.id().equals("getQueueHistory") ? NODES.textNode(queue) : NODES.arrayNode().add(queue));
     values.put("worker", NODES.textNode(WORKER));
     values.put("wait_seconds", NODES.numberNode(0));
+    // The largest value that every release accepts.
+    values.put("max_jobs", NODES.numberNode(100));
     values.put("page_size", NODES.numberNode(1));
     values.put("subject_digest", NODES.textNode("sha256:" + HEX));
     values.put("attestation", attestation());
