@@ -504,8 +504,7 @@ cancelling a cancelled job returns the job unchanged.
     #[doc = r##"Claims up to `max_jobs` jobs from the specified queues, by highest `priority` and then oldest `run_at`. A job is claimable if it is
 queued and its `run_at` has passed, or if it is claimed and its lease has expired. A claim sets the holder, starts a lease and
 increments `attempts`, which is the claim's fencing token. A job has only one current claim, however many servers share the
-database. Since 1.8.0 an operator can relax the ordering during long database transactions such as backups. A job that has just
-become claimable with an old `run_at` may then be skipped for three seconds.
+database.
 
 With `wait_seconds`, the call long-polls for a job and returns an empty list if none arrives. Set the client timeout higher than
 `wait_seconds`. Paused and unknown queues return no jobs.
