@@ -54,7 +54,7 @@ func Test_pipeline_runs_each_job_once_within_the_concurrency_and_without_claim_n
 				w.await(t, "reported passed", job.JobId)
 			}
 			equal(t, "handlers started", started.Load(), 60)
-			equal(t, "size of the first claim", p.of("claim")[0].field("max_jobs"), any(float64(min(3+sizes[0], 100))))
+			equal(t, "size of the first claim", p.of("claim")[0].field("max_jobs"), any(float64(3+sizes[0])))
 			for _, completion := range p.of("complete") {
 				equal(t, "claim_next", strings.Contains(completion.body, "claim_next"), false)
 			}

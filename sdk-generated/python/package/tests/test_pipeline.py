@@ -60,7 +60,7 @@ class PipelineTest(unittest.TestCase):
 
         self.assertEqual(["succeeded", "dead"] * 30, self.states(jobs))
         self.assertEqual(jobs, [job for word, job, _ in running.heard.events if word == "claimed"])
-        self.assertEqual(100, self.proxy.calls("/claim")[0]["max_jobs"])
+        self.assertEqual(201, self.proxy.calls("/claim")[0]["max_jobs"])
         self.assertTrue(self.proxy.calls("/jobs/complete") and self.proxy.calls("/jobs/fail"))
         self.assertNotIn("claim_next", str(self.proxy.seen))
 

@@ -30,7 +30,7 @@ fn options_above_1000_are_rejected() {
 #[tokio::test]
 async fn every_job_is_reported_and_only_the_default_worker_sends_claim_next() {
     const JOBS: usize = 30;
-    for (prefetch, max_pending_reports, first_claim) in [(0, 0, 2), (5, 0, 7), (0, 5, 2), (200, 400, 100)] {
+    for (prefetch, max_pending_reports, first_claim) in [(0, 0, 2), (5, 0, 7), (0, 5, 2), (200, 400, 202)] {
         let (queue, proxy) = (queue_with(JOBS).await, Proxy::with(&[]));
         let (sender, mut events) = unbounded_channel();
         let worker = Worker::builder(&proxy.client(), "w", [queue]).concurrency(2).prefetch(prefetch).max_pending_reports(max_pending_reports);

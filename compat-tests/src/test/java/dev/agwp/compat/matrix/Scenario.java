@@ -64,7 +64,7 @@ public final class Scenario {
   /** Finds the state in which the server applies the operation, and which fields its answer shows then. */
   private void rehearse(Operation operation) {
     for (String state : operation.isRead() ? Stage.STATES_TO_READ : Stage.STATES) {
-      Operation.Call call = stage(operation, state).call(operation, contract);
+      Operation.Call call = stage(operation, state).call(operation, contract, server);
       Plain.Answer answer = plain.call(call);
       if (answer.isApplied()) {
         states.put(operation.id(), state);
@@ -114,7 +114,7 @@ public final class Scenario {
       // A stage that is only looked at serves all.
       return read(client, calls.get(operation.id()));
     }
-    Operation.Call call = stage(operation, states.get(operation.id())).call(operation, contract);
+    Operation.Call call = stage(operation, states.get(operation.id())).call(operation, contract, server);
     JsonNode told = client.call(plain.server(), call);
     if (told.get("event").asText().equals("missing")) {
       return 2;
@@ -261,7 +261,7 @@ public final class Scenario {
 
   private int faulty(MatrixClient client, Operation operation, String code) {
     JsonNode told = client.call(plain.server(), operation.isRead() ? calls.get(operation.id())
-        : stage(operation, states.get(operation.id())).call(operation, contract));
+        : stage(operation, states.get(operation.id())).call(operation, contract, server));
     if (!told.path("code").asText().equals(code)) {
       throw new AssertionError("expectations.yaml says that it is refused with " + code + ", but the client was told " + told);
     }

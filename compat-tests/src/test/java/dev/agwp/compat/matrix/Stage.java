@@ -333,7 +333,7 @@ final class Stage {
   }
 
   /** The call with all that the contract says it can carry, made to fit what is on this stage. */
-  Operation.Call call(Operation operation, Contract contract) {
+  Operation.Call call(Operation operation, Contract contract, Contract server) {
     Map<String, JsonNode> parameters = new LinkedHashMap<>();
     for (String name : operation.pathParameters()) {
       JsonNode value = value(name, 0);
@@ -373,6 +373,8 @@ final class Stage {
       separateExclusiveFields(body);
     }
     if (isServed && operation.id().equals("changeJobs")) {
+      // A server rejects a filter that it does not know, because ignoring it would change other jobs.
+      body.retain(server.schema(operation.request()).path("properties").propertyStream().map(Map.Entry::getKey).toList());
       // The call is a repeat of this one, and is refused unless every field comes as it did here.
       changed(body);
     }
@@ -398,7 +400,7 @@ final class Stage {
   /** The call of an operation that the server does not have, nor what it is about. */
   Operation.Call callUnserved(Operation operation, Contract contract) {
     operation.required().forEach(name -> values.putIfAbsent(name, NODES.textNode(name.equals("gate_id") ? "0".repeat(32) : "none")));
-    return call(operation, contract);
+    return call(operation, contract, contract);
   }
 
   private JsonNode value(String name, int job) {
