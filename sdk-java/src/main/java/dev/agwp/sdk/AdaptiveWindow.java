@@ -45,7 +45,7 @@ final class AdaptiveWindow {
 
   synchronized int jobs() {
     long now = clock.getAsLong();
-    return (int) Math.min(Math.min(maxJobsAt(now), recentJobsAt(now)), concurrency * WORK_AHEAD_NANOS / Math.max(1, meanNanos));
+    return (int) Math.min(Math.min((double) maxJobsAt(now), recentJobsAt(now)), concurrency * WORK_AHEAD_NANOS / Math.max(1, meanNanos));
   }
 
   synchronized void claimed(Job job) {
