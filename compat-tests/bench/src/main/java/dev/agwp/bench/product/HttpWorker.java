@@ -16,7 +16,7 @@ public record HttpWorker(LeanHttp http, String queue, String worker) {
     http.post("/v1/jobs/" + job.id() + "/complete", Agwp.completion(worker, job, Agwp.ATTESTATION));
   }
 
-  /** Creates a worker. {@code attestation} returns a job's attestation in base64. */
+  /** Completes the jobs in one request. {@code attestation} returns a job's attestation in base64. */
   public void completeAll(List<Claimed> jobs, Function<Claimed, String> attestation) throws IOException {
     http.post("/v1/jobs/complete", jobs.stream()
         .map(job -> "{\"job_id\":\"" + job.id() + "\",\"completion\":" + Agwp.completion(worker, job, attestation.apply(job)) + "}")
