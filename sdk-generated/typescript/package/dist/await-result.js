@@ -35,7 +35,8 @@ export class InvalidResult extends ResultError {
  * @throws ResultError as `awaitResult` does
  * @throws TypeError if the job type declares no result
  */
-export async function resultOf({ type, result: schema }, job) {
+export async function resultOf(jobType, job) {
+    const { type, result: schema } = jobType;
     if (schema === undefined) {
         throw new TypeError('resultOf requires a job type from defineJob that declares a result');
     }

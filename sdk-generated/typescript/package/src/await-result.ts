@@ -41,7 +41,8 @@ export class InvalidResult extends ResultError {
  * @throws ResultError as `awaitResult` does
  * @throws TypeError if the job type declares no result
  */
-export async function resultOf<Result>({ type, result: schema }: JobType<never, unknown, unknown, Result>, job: Job): Promise<Result> {
+export async function resultOf<Result>(jobType: JobType<never, unknown, unknown, Result>, job: Job): Promise<Result> {
+  const { type, result: schema } = jobType;
   if (schema === undefined) {
     throw new TypeError('resultOf requires a job type from defineJob that declares a result');
   }

@@ -23,4 +23,4 @@ export declare class InvalidResult extends ResultError {
  * @throws ResultError as `awaitResult` does
  * @throws TypeError if the job type declares no result
  */
-export declare function resultOf<Result>({ type, result: schema }: JobType<never, unknown, unknown, Result>, job: Job): Promise<Result>;
+export declare function resultOf<Result>(jobType: JobType<never, unknown, unknown, Result>, job: Job): Promise<Result>;

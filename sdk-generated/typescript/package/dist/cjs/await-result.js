@@ -43,7 +43,8 @@ exports.InvalidResult = InvalidResult;
  * @throws ResultError as `awaitResult` does
  * @throws TypeError if the job type declares no result
  */
-async function resultOf({ type, result: schema }, job) {
+async function resultOf(jobType, job) {
+    const { type, result: schema } = jobType;
     if (schema === undefined) {
         throw new TypeError('resultOf requires a job type from defineJob that declares a result');
     }
