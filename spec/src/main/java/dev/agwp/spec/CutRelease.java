@@ -38,6 +38,7 @@ public final class CutRelease {
     if (Files.exists(folder)) {
       throw new IllegalStateException(folder + " exists: a release is never written again; raise info.version in openapi.yaml");
     }
+    ReleasedFixtures released = ReleasedFixtures.newestIn(releases);
     Path wireFolder = Files.createDirectories(folder.resolve("wire"));
     Files.writeString(folder.resolve("openapi.yaml"), contract.yaml());
     Files.writeString(folder.resolve("agwp.proto"), ProtoWriter.write(contract));
@@ -47,6 +48,7 @@ public final class CutRelease {
     for (Descriptor message : wire.file().getMessageTypes()) {
       String name = message.getName();
       for (var fixture : Map.of("minimal", fixtures.minimal(name), "full", fixtures.full(name)).entrySet()) {
+        released.restoreValues(name + "." + fixture.getKey() + ".json", fixture.getValue());
         Files.writeString(wireFolder.resolve(name + "." + fixture.getKey() + ".json"), JSON.writeValueAsString(fixture.getValue()) + "\n");
         Files.write(wireFolder.resolve(name + "." + fixture.getKey() + ".pb"), transcoder.toProtobuf(name, fixture.getValue()));
       }

@@ -65,6 +65,23 @@ final class ReleasesTest {
   }
 
   @Test
+  void fixtures_keep_the_values_of_the_newest_release_and_gain_new_fields() throws IOException, MalformedMessage {
+    String name = "wire/ClaimJobResponse.full.json";
+    for (String version : List.of("8.9.0", "8.10.0")) {
+      Files.createDirectories(folder.resolve(version).resolve("wire"));
+      Files.writeString(folder.resolve(version).resolve(name), "{\"jobs\": [{\"queue\": \"" + version + "\", \"waiting_for\": \"after\"}]}");
+    }
+
+    Path release = CutRelease.cut(withVersion("9.0.0"), folder);
+
+    JsonNode job = JSON.readTree(release.resolve(name).toFile()).at("/jobs/0");
+    assertThat(job.path("queue").asText()).isEqualTo("8.10.0");
+    assertThat(job.path("waiting_for").asText()).isEqualTo("after");
+    assertThat(job.has("job_id")).isTrue();
+    assertFixturesHold(release);
+  }
+
+  @Test
   void a_release_is_never_cut_twice() throws IOException {
     CutRelease.cut(withVersion("9.0.0"), folder);
 
