@@ -23,8 +23,8 @@
   format: json
   messages: [all]
   reason: >
-    payload and result are written last, with their members sorted: encoding/json sorts maps, and the template adds the two so that an empty
-    object is kept. The order of members means nothing in JSON.
+    payload, result and a step's value are written last, with their members sorted: encoding/json sorts maps, and the template adds them so that
+    an empty object is kept. The order of members means nothing in JSON.
 
 - name: no_such_message
   languages: [go, typescript]

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class WireDifferences {
   private static final ObjectMapper JSON = new ObjectMapper()
       .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
-  private static final List<String> FREE_FORM = List.of("payload", "result");
+  private static final List<String> FREE_FORM = List.of("payload", "result", "value");
 
   private WireDifferences() {}
 
