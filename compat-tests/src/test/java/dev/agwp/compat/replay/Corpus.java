@@ -107,6 +107,11 @@ record Corpus(String release, Contract contract, List<Exchange> exchanges) {
         covered.add(name);
       }
     }
+    // The variants of a queue field share queues such as "A": one conversation reads what another enqueued, so they are replayed together.
+    List<String> sharingQueues = there.keySet().stream().filter(name -> name.endsWith("queue") || name.endsWith("queues")).toList();
+    if (!covered.containsAll(sharingQueues)) {
+      sharingQueues.forEach(covered::remove);
+    }
     List<String> lists = there.keySet().stream().filter(name -> older.lists(there.get(name)).findAny().isPresent()).toList();
     // What comes before one that is had is part of what it reads.
     int last = IntStream.range(0, lists.size()).filter(i -> !covered.contains(lists.get(i))).max().orElse(0);
