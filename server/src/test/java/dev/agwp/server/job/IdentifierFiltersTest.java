@@ -2,6 +2,8 @@ package dev.agwp.server.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agwp.server.job.store.JobSearch;
+import dev.agwp.server.storage.Migrations;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
@@ -52,6 +54,36 @@ final class IdentifierFiltersTest {
     assertThat(listed(api, "is_rerun=true")).containsExactly(copy);
     assertThat(listed(api, "is_rerun=false")).containsExactly(original);
     assertThat(api.get("/v1/jobs?is_rerun=1").json().get("detail").asText()).startsWith("is_rerun must be true or false");
+  }
+
+  @EveryDatabase
+  void the_first_page_has_a_rerun_however_many_jobs_are_newer(TestDatabase database) {
+    Api api = database.serve();
+    String original = api.aQueuedJob();
+    api.cancel(original).ok();
+    String copy = api.rerun(original).ok().get("job_id").asText();
+    database.change("""
+        with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n <= %d)
+        insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload)
+        select 'j' || n, 'q', 'queued', true, 0, n, 5, n, n, '{}' from numbers""".formatted(JobSearch.LOOKED_AT_MAX));
+
+    assertThat(listed(api, "queue=q&rerun_of=" + original)).containsExactly(copy);
+    assertThat(listed(api, "is_rerun=true")).containsExactly(copy);
+  }
+
+  @EveryDatabase
+  void the_migration_lists_earlier_reruns_and_a_deleted_rerun_leaves_no_row(TestDatabase database) {
+    Api api = database.serve();
+    String original = api.aQueuedJob();
+    api.cancel(original).ok();
+    String copy = api.rerun(original).ok().get("job_id").asText();
+    database.change("delete from job_rerun");
+
+    database.change(Migrations.text((database.isPostgresql() ? "postgresql" : "sqlite") + "/0049_reruns_fill.sql"));
+
+    assertThat(listed(api, "is_rerun=true")).containsExactly(copy);
+    database.change("delete from job where job_id = '" + copy + "'");
+    assertThat(database.rows("select * from job_rerun")).isEmpty();
   }
 
   private static List<String> listed(Api api, String query) {

@@ -31,7 +31,7 @@ final class EveryPlanTest {
   private static final Set<String> GROWING =
       Set.of("job", "job_label", "job_dependency", "attestation", "lease", "lease_path", "integration", "integration_path", "audit_event",
           "job_log_chunk", "job_attempt_error", "job_artifact", "job_artifact_chunk", "reusable_result", "gate", "enqueue_request", "job_deadline",
-          "job_sequence", "sequence_member", "job_step", "job_child", "key_claims");
+          "job_sequence", "sequence_member", "job_step", "job_child", "job_rerun", "key_claims");
   /** The first ones store rows from arrays, whose type no plan knows without them. Searches have {@link SearchIndexesTest}. */
   private static final Set<String> NOT_EXPLAINED =
       Set.of("AttestationMapper.store", "AuditMapper.seal", "SearchMapper.search", "SearchMapper.searchedTo", "SearchMapper.lockFound");

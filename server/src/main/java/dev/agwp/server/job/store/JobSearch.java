@@ -35,7 +35,7 @@ public record JobSearch(
   /**
    * What is asked of one index.
    *
-   * @param by {@code queue}, {@code label}, {@code parent}, {@code worker}, {@code outcome}, {@code error_reason} or {@code text}
+   * @param by {@code queue}, {@code label}, {@code parent}, {@code rerun}, {@code worker}, {@code outcome}, {@code error_reason} or {@code text}
    * @param value null for all queues
    */
   public record LookUp(String by, String value) {}
@@ -97,6 +97,9 @@ public record JobSearch(
     List<LookUp> all = new ArrayList<>(labels.stream().map(label -> new LookUp("label", label)).toList());
     if (identifiers.parentId() != null) {
       all.add(0, new LookUp("parent", identifiers.parentId()));
+    }
+    if (identifiers.rerunOf() != null || Boolean.TRUE.equals(identifiers.isRerun())) {
+      all.add(0, new LookUp("rerun", null));
     }
     if (jobs.hasSearchIndexes()) {
       String longEnough = byText && text != null && text.codePointCount(0, text.length()) >= TRIGRAM ? text : null;

@@ -130,6 +130,7 @@
                      where job_child.seq = (select seq from job where job_id = #{lookUp.value})) as child
              where seq &lt; #{beforeSeq}
           </when>
+          <when test="lookUp.by == 'rerun'">select seq from job_rerun where seq &lt; #{beforeSeq}</when>
           <when test="lookUp.by == 'text'"><include refid="with_text"/></when>
           <when test="lookUp.by != 'queue'">
             select seq + 0 as seq

@@ -91,7 +91,8 @@ async function search(each, lastDay, last) {
 async function listFailures({ queue, depth }, lastDay) {
   const none = { jobs: /** @type {Job[]} */ ([]), isComplete: true };
   const [failed, dead] = await Promise.all([
-    depth.failed ? newestJobs({ queue, ...filterOf('failed') }) : none,
+    // If the history has no failure of the last day, only the last few seconds can have one.
+    depth.failed ? newestJobs({ queue, ...filterOf('failed') }, lastDay ? undefined : 1) : none,
     depth.dead ? newestJobs({ queue, ...filterOf('dead') }) : none,
   ]);
   const recent = failed.jobs.filter((job) => now() - Date.parse(job.finished_at ?? job.updated_at) < DAY_MS);

@@ -15,9 +15,10 @@ const SEARCHES_MAX = 5;
  * Returns about a page of matching jobs, newest first, and whether there are no others.
  *
  * @param {object} filters
+ * @param {number} [requestsMax]
  * @returns {Promise<{ jobs: Job[], isComplete: boolean }>}
  */
-export async function newestJobs(filters) {
+export async function newestJobs(filters, requestsMax = REQUESTS_MAX) {
   const jobs = [];
   let page_token;
   let requests = 0;
@@ -25,7 +26,7 @@ export async function newestJobs(filters) {
     const page = await get('/v1/jobs', { ...filters, page_size: PAGE_SIZE - jobs.length, page_token });
     jobs.push(...page.jobs);
     page_token = page.next_page_token;
-  } while (page_token && ++requests < REQUESTS_MAX && jobs.length < PAGE_SIZE);
+  } while (page_token && ++requests < requestsMax && jobs.length < PAGE_SIZE);
   return { jobs, isComplete: !page_token };
 }
 
