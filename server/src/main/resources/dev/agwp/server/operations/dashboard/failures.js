@@ -91,7 +91,7 @@ async function search(each, lastDay, last) {
 async function listFailures({ queue, depth }, lastDay) {
   const none = { jobs: /** @type {Job[]} */ ([]), isComplete: true };
   const [failed, dead] = await Promise.all([
-    // If the history has no failure of the last day, only the last few seconds can have one.
+    // If the history counts no failure in the last day, one request looks for those that it has not counted yet.
     depth.failed ? newestJobs({ queue, ...filterOf('failed') }, lastDay ? undefined : 1) : none,
     depth.dead ? newestJobs({ queue, ...filterOf('dead') }) : none,
   ]);
