@@ -1,0 +1,2 @@
+
++{"_type":"https://in-toto.io/Statement/v1"}ÿÿÿÿÿÿÿÿÿÿÿÿÿÿÿÿ

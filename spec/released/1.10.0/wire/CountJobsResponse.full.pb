@@ -1,0 +1,5 @@
+
+
+	value â˜ƒÿÿÿÿÿÿÿÿ
+
+	value â˜ƒÿÿÿÿÿÿÿÿnext_page_token â˜ƒ

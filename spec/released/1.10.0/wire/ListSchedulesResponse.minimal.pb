@@ -1,0 +1,4 @@
+
+8
+schedule ☃cron ☃time_zone ☃"
+	a-Z.0_9:x(0

@@ -1,0 +1,3 @@
+
+principal ☃
+scopes ☃	a-Z.0_9:x

@@ -1,0 +1,3 @@
+
+schedule ☃cron ☃time_zone ☃"
+	a-Z.0_9:x(0
