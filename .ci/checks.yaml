@@ -8,4 +8,4 @@ checks:
     run: cd spec && contract-diff lint
   api-compat:
     after: [api-style]
-    run: contract-diff spec/released/1.9.0/openapi.yaml spec/openapi.yaml
+    run: contract-diff spec/released/1.10.0/openapi.yaml spec/openapi.yaml

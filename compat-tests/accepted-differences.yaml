@@ -60,7 +60,7 @@
   is: "200"
   justification: Audit events could not be had in Protobuf, a fault that these releases had (ADR-0026).
 
-- releases: [1.6.0, 1.7.0, 1.8.0, 1.9.0]
+- releases: [1.6.0, 1.7.0, 1.8.0, 1.9.0, 1.10.0]
   exchanges: json\.beside\.unknown-paths/07-the root
   place: body\.version
   is: '"1.'

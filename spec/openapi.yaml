@@ -1,7 +1,7 @@
 openapi: 3.0.3
 info:
   title: AGWP
-  version: 1.10.0
+  version: 1.11.0-dev.0
   description: |
     AGWP is a job queue for validation jobs. A producer **enqueues** a job. A worker **claims** the job with a lease and extends the lease
     with **heartbeats**. The worker then **completes** the job, optionally with an attestation of what was validated, or **fails** the

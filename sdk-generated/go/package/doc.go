@@ -12,4 +12,4 @@
 package agwp
 
 // Version is the release of this SDK.
-const Version = "1.10.0"
+const Version = "1.11.0-dev.0"
