@@ -74,7 +74,7 @@ public record Release(String version, Path folder) {
 
   /** With all others that are run, in one run of Maven: most of what a build takes by itself is its start. */
   private static void buildWhatIsMissing(String asked) {
-    // A released commit has the Maven coordinates of the release before it, so the two cannot share a reactor.
+    // A released commit can have the Maven coordinates of the release before it, so the two cannot share a reactor.
     List<String> others = Releases.RELEASED_COMMITS.containsKey(asked) ? List.of() : Releases.built();
     List<Release> missing = Stream.concat(Stream.of(asked), others.stream()).distinct().flatMap(version -> find(version).stream())
         .filter(release -> !release.isBuilt()).toList();

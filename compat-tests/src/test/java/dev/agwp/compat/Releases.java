@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /** The releases there are: a folder each in spec/released, from the oldest on, and {@code current}, which is what stands here today. */
 public final class Releases {
   public static final String CURRENT = "current";
-  /** Commits of main that count as released, with the version that each reports. */
-  static final Map<String, String> RELEASED_COMMITS = Map.of("c026766b", "1.5.0", "d35a6153", "1.7.0");
+  /** Commits of main that count as released, with the Maven version of each. */
+  static final Map<String, String> RELEASED_COMMITS = Map.of("c026766b", "1.5.0", "d35a6153", "1.7.0", "c5630b3e", "1.10.0-SNAPSHOT");
   private static final Path SPEC = Path.of("../spec").toAbsolutePath().normalize();
   private static final Map<String, Contract> CONTRACTS = new ConcurrentHashMap<>();
 
@@ -37,7 +37,7 @@ public final class Releases {
     return Stream.concat(released().stream(), RELEASED_COMMITS.keySet().stream().sorted()).toList();
   }
 
-  /** The version that a release or a released commit reports. */
+  /** The Maven version of a release or a released commit. */
   public static String versionOf(String release) {
     return RELEASED_COMMITS.getOrDefault(release, release);
   }
