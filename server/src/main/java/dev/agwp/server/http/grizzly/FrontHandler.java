@@ -49,11 +49,11 @@ final class FrontHandler extends HttpHandler {
   private final Problems problems;
   private final ServedPaths paths;
   private final MemoryBudget budget;
-  private final DeprecatedOperations deprecated;
+  private final String version;
   private final AllowedOrigins origins;
 
   FrontHandler(HttpHandler jersey, Problems problems, ServedPaths paths, MemoryBudget budget,
-      DeprecatedOperations deprecated, AllowedOrigins origins, Admission admission, Deadlines deadlines) {
+      String version, AllowedOrigins origins, Admission admission, Deadlines deadlines) {
     super("agwp");
     this.admission = admission;
     this.deadlines = deadlines;
@@ -61,7 +61,7 @@ final class FrontHandler extends HttpHandler {
     this.problems = problems;
     this.paths = paths;
     this.budget = budget;
-    this.deprecated = deprecated;
+    this.version = version;
     this.origins = origins;
     setAllowCustomStatusMessage(false);
   }
@@ -116,10 +116,10 @@ final class FrontHandler extends HttpHandler {
   private Map<String, String> headersOfAnyAnswer(Request request, String id) {
     Map<String, String> headers = new LinkedHashMap<>();
     headers.put(RequestId.HEADER, id);
+    headers.put("Agwp-Version", version);
     headers.put("X-Content-Type-Options", "nosniff");
     // Else a cache may answer the next caller with it, whoever that is; and the files of the dashboard change with each release.
     headers.put("Cache-Control", "no-store");
-    headers.putAll(deprecated.headers(request));
     headers.putAll(origins.headers(request));
     return headers;
   }

@@ -77,14 +77,13 @@ public final class HttpListener {
    */
   public static HttpListener start(String host, int port, Limits limits, CallLimits calls, TlsFiles.Options tlsOptions, AllowedOrigins origins,
       Contract contract, MeterRegistry metrics, Collection<Object> resources) throws IOException {
-    DeprecatedOperations deprecated = new DeprecatedOperations(contract);
     TlsFiles tls = tlsOptions == null ? null : TlsFiles.open(tlsOptions);
     MemoryBudget memory = new MemoryBudget(limits.memoryBytes());
     JerseyApplication application = JerseyApplication.of(contract, metrics, resources);
     Problems problems = application.problems();
     GrizzlyHttpContainer jersey = ContainerFactory.createContainer(GrizzlyHttpContainer.class, application.config());
     Admission admission = new Admission(calls, new RequestClassifier(contract), metrics);
-    FrontHandler front = new FrontHandler(jersey, problems, application.paths(), memory, deprecated, origins,
+    FrontHandler front = new FrontHandler(jersey, problems, application.paths(), memory, contract.version(), origins,
         admission, new Deadlines(calls.time()));
 
     HttpServer server = new HttpServer();
