@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.agwp</groupId>
   <artifactId>agwp</artifactId>
-  <version>1.11.0-SNAPSHOT</version>
+  <version>2.0.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>AGWP</name>
   <description>Job claims with leases, contract first.</description>
@@ -41,7 +41,7 @@
 
   <properties>
     <!-- The version that the commands report. It equals the contract's version; spec/set-version sets both. -->
-    <product.version>1.11.0-dev.0</product.version>
+    <product.version>2.0.0-dev.0</product.version>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed stamp makes every jar reproducible: the same commit gives the same bytes. -->

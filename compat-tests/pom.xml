@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.agwp</groupId>
     <artifactId>agwp</artifactId>
-    <version>1.11.0-SNAPSHOT</version>
+    <version>2.0.0-SNAPSHOT</version>
   </parent>
   <artifactId>agwp-compat-tests</artifactId>
   <name>AGWP compatibility</name>

@@ -1,7 +1,7 @@
 openapi: 3.0.3
 info:
   title: AGWP
-  version: 1.11.0-dev.0
+  version: 2.0.0-dev.0
   description: |
     AGWP is a job queue for validation jobs. A producer **enqueues** a job. A worker **claims** the job with a lease and extends the lease
     with **heartbeats**. The worker then **completes** the job, optionally with an attestation of what was validated, or **fails** the
@@ -10,46 +10,41 @@ info:
     **Holder.** The holder of a claim is `<principal>|<worker label>`. The principal comes from the caller's identity and the label from the
     request. Only the holder can heartbeat, complete, fail or release the job.
 
-    **Fencing token.** Since 1.1.0. A paused worker can wake up after its replacement has claimed the same job under the same name. To
+    **Fencing token.** A paused worker can wake up after its replacement has claimed the same job under the same name. To
     distinguish the two, each claim has a number: the job's `attempts` in the claim response. A call that sends this number as
     `fencing_token` is applied only while that claim is current. Without a token, only the holder's name is checked, unless the server or
-    the queue requires tokens (since 1.2.0).
+    the queue requires tokens.
 
-    **Attestations.** A completion can carry an attestation in any format, which is stored and returned unchanged. Since 1.4.0 the server
-    parses in-toto Statements, bare, in a DSSE envelope or (since 1.9.0) in a Sigstore bundle. A queue's `attestation` setting can require
+    **Attestations.** A completion can carry an attestation in any format, which is stored and returned unchanged. The server
+    parses in-toto Statements, bare, in a DSSE envelope or in a Sigstore bundle. A queue's `attestation` setting can require
     a Statement, or a Statement signed with one of the caller's keys. A required attestation must match its media type, must name the
     job's `subject` and `subject_digest` where the job has them, and must not name another job, attempt or principal.
-    Other queues accept any attestation and report invalid ones in `attestation_faults` (since 1.6.0; 1.4.0 and 1.5.0 rejected them on every
-    queue).
+    Other queues accept any attestation and report invalid ones in `attestation_faults`.
 
-    **File leases.** Since 1.5.0. A client acquires exclusive leases on paths before it changes the files. The change is *integrated*
+    **File leases.** A client acquires exclusive leases on paths before it changes the files. The change is *integrated*
     (recorded) only if the client still holds every lease that the change relies on. The same call can enqueue a job to validate the change.
 
     **Formats.** Every operation supports `application/json` and `application/x-protobuf`, with the same messages. `Content-Type` selects
     the request format. `Accept` selects the response format, which defaults to the request format and then to JSON. Protobuf field numbers
     are pinned here (`x-protobuf-index`) and are never changed or reused. `agwp.proto` is generated from this document and served at
-    `/agwp.proto`. A UTF-8 byte order mark before a JSON body is ignored (since 1.9.0).
+    `/agwp.proto`. A UTF-8 byte order mark before a JSON body is ignored.
 
     **Compatibility.** Receivers ignore unknown fields in both formats, except for changeJobs in JSON. Enums that only the server sends
     (`x-extensible-enum`) may gain values, and clients preserve unknown values. Responses omit optional fields that have no value and never
     set them to null. In a request, null is the same as omitting the field.
 
-    **Parameters.** Repeating one of an operation's query parameters returns `invalid_argument` (since 1.6.0). Unknown parameters are
-    ignored. Since 1.9.0, the response header `Agwp-Ignored-Fields` names the ignored parameters and JSON fields of a request.
-
-    **Deprecation.** Since 1.6.0. An operation is marked `deprecated` before it is removed. Its responses then carry `Deprecation` (RFC
-    9745), `Sunset` (RFC 8594) once a removal date is set, at least 12 months later, and `Link` if a page explains the change. No operation
-    is currently deprecated.
+    **Parameters.** Repeating one of an operation's query parameters returns `invalid_argument`. Unknown parameters are
+    ignored. The response header `Agwp-Ignored-Fields` names the ignored parameters and JSON fields of a request.
 
     **Time.** Leases, delays and ordering use only the database clock. Timestamps are RFC 3339 in UTC with milliseconds in JSON, and
-    `google.protobuf.Timestamp` in Protobuf. Durations are integer seconds in fields named `*_seconds`. Since 1.9.0, a time in a request
+    `google.protobuf.Timestamp` in Protobuf. Durations are integer seconds in fields named `*_seconds`. A time in a request
     may have a space instead of `T` and an offset such as `+0200`.
 
     **Errors.** An error is a `Problem` (RFC 9457, `application/problem+json`), or an `Error` message if the response format is Protobuf.
-    Branch on `code`, and on `reason` when it is present (since 1.2.0). A request that cannot be parsed (a body over 4 MiB, excessive
+    Branch on `code`, and on `reason` when it is present. A request that cannot be parsed (a body over 4 MiB, excessive
     nesting, duplicate JSON keys, bytes after the JSON value, invalid UTF-8) is rejected as a whole and changes nothing.
 
-    **Authentication.** Since 1.4.0. A server that requires credentials accepts `Authorization: Bearer <token>`, and the token alone
+    **Authentication.** A server that requires credentials accepts `Authorization: Bearer <token>`, and the token alone
     determines the principal. A credential has scopes: `enqueue`, `work`, `read` and `operate`. Each operation lists its required scope in
     `x-scopes`. A credential can be restricted to specific queues. A call that names another queue then returns `permission_denied`, and
     jobs in other queues appear not to exist. A server without authentication treats every caller as the principal `local`. A server can
@@ -58,6 +53,8 @@ info:
 
     **Request ID.** Every response carries `X-Request-Id`, which identifies the request in the server log. The server echoes the caller's
     value if it is 1 to 128 characters of `A-Z a-z 0-9 . _ : -`, and otherwise generates one.
+
+    **Version.** The response header `Agwp-Version` has the server's version. If the header is absent, read `version` from `GET /`.
 
     **Limits.** A request body is limited to 4 MiB, an attestation to 1 MiB, and free-text fields to 4,096 characters. `payload` and
     `result` are each limited to 256 KiB of UTF-8 JSON and 64 levels of nesting. Strings and object keys must not contain U+0000 or an
@@ -126,19 +123,19 @@ paths:
       description: |
         Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.
 
-        `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if
+        `request_id` makes the call idempotent for 24 hours. `unique_key` deduplicates only while a job is unfinished: if
         such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status
         200 and store no job.
       x-error-codes:
-        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-        permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request.
         invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
         payload_too_large: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
         already_exists: |
           A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
-          unfinished job of another `type` has the `unique_key` (since 1.10.0).
+          unfinished job of another `type` has the `unique_key`.
         failed_precondition: |
-          A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others (since 1.10.0).
+          A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others.
       requestBody:
         required: true
         content:
@@ -187,10 +184,10 @@ paths:
         A job must match all filters. `queue` with `state`, `labels` and the time filters use indexes. So do `worker`, `outcome`,
         `error_reason` and a `text` of at least 3 characters, if the operator has enabled those indexes. Each page scans at most 10,000 jobs
         from the most selective index and applies the other filters to them, so a page can be short or empty and still have a
-        `next_page_token`. For a credential restricted to specific queues, `text` is applied without an index (since 1.8.0).
+        `next_page_token`. For a credential restricted to specific queues, `text` is applied without an index.
       x-error-codes:
-        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-        permission_denied: The credential lacks the `read` scope or access to a queue in the request (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope or access to a queue in the request.
         invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
       parameters:
         - name: queue
@@ -424,18 +421,18 @@ paths:
       description: |
         Stores all of the jobs in one transaction, or none. Returns one job per entry, in request order. `unique_key` works as in enqueueJob
         and also deduplicates within the batch. Use `name` and `after` to define a dependency graph. The jobs can be in any order, with at
-        most 10,000 `after` entries in total (since 1.7.0). Jobs with one `sequence_key` join their sequence in request order. To make the
-        call idempotent, give every job a `request_id` (since 1.10.0).
+        most 10,000 `after` entries in total. Jobs with one `sequence_key` join their sequence in request order. To make the
+        call idempotent, give every job a `request_id`.
       x-error-codes:
-        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-        permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request.
         invalid_argument: A job has a malformed field; `errors` identifies it, for example `jobs[3].queue`. Nothing was stored.
         payload_too_large: A payload exceeds 256 KiB, or the body exceeds 4 MiB. Nothing was stored.
         already_exists: |
           A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
-          unfinished job of another `type` has the `unique_key` (since 1.10.0).
+          unfinished job of another `type` has the `unique_key`.
         failed_precondition: |
-          A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others (since 1.10.0).
+          A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others.
       requestBody:
         required: true
         content:
@@ -480,11 +477,11 @@ paths:
         `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same jobs, unchanged, while they are
         still held.
 
-        `fencing_enforced` in the response distinguishes a server that checks fencing tokens from an older server that ignores them.
+        `fencing_enforced` in the response declares that the server checks fencing tokens.
       x-long-poll: wait_seconds
       x-error-codes:
-        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-        permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `work` scope or access to a queue in the request.
         invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
       requestBody:
         required: true
@@ -524,8 +521,8 @@ paths:
         entry changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch
         is rejected.
       x-error-codes:
-        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-        permission_denied: The credential lacks the `work` scope (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `work` scope.
         invalid_argument: |
           An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
           example `heartbeats[3].heartbeat.worker`. Nothing was applied.
@@ -558,8 +555,8 @@ paths:
         is rejected. The whole batch is also rejected if an attestation that a queue requires does not match its media type, or names
         another job or principal. A completion with a `fencing_token` is idempotent.
       x-error-codes:
-        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-        permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `work` scope or access to a queue in the request.
         invalid_argument: |
           An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
           example `completions[3].completion.outcome`. Nothing was applied.
@@ -592,8 +589,8 @@ paths:
         changes nothing and does not affect the others. If any entry is malformed, or two entries name the same job, the whole batch is
         rejected.
       x-error-codes:
-        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-        permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `work` scope or access to a queue in the request.
         invalid_argument: |
           An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
           example `failures[3].failure.worker`. Nothing was applied.
@@ -623,11 +620,11 @@ paths:
         case. Set the client timeout higher than `wait_seconds`.
       x-long-poll: wait_seconds
       x-error-codes:
-        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-        permission_denied: The credential lacks the `read` scope (since 1.4.0).
-        invalid_argument: The `job_id` in the path is malformed, or `wait_seconds` is out of range (since 1.7.0).
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope.
+        invalid_argument: The `job_id` in the path is malformed, or `wait_seconds` is out of range.
         not_found: No job has this ID.
-        resource_exhausted: 10,000 calls are already waiting for jobs (since 1.7.0).
+        resource_exhausted: 10,000 calls are already waiting for jobs.
       parameters:
         - $ref: '#/components/parameters/JobId'
         - name: wait_seconds
@@ -659,10 +656,10 @@ paths:
         Restarts the claim's lease from the moment the call is applied, and stores the job's progress. The holder can still extend an
         expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease
         expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the
-        lease never extends past the attempt's deadline, and the claim ends there (since 1.9.0).
+        lease never extends past the attempt's deadline, and the claim ends there.
       x-error-codes:
-        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-        permission_denied: The credential lacks the `work` scope (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `work` scope.
         invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
         not_found: The job does not exist, or the caller does not currently hold it. Stop working on the job.
         failed_precondition: The server or the queue requires a `fencing_token`, and the call has none.
@@ -693,15 +690,15 @@ paths:
       summary: Complete a job with an outcome
       description: |
         Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The
-        attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation (since
-        1.4.0), the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other
-        queues accept any attestation (before 1.4.0 and since 1.6.0) and report invalid ones in `attestation_faults`.
+        attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation,
+        the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other
+        queues accept any attestation and report invalid ones in `attestation_faults`.
 
-        `fencing_token` makes the call idempotent (since 1.1.0). Retrying an accepted completion with the same worker, token, outcome and
+        `fencing_token` makes the call idempotent. Retrying an accepted completion with the same worker, token, outcome and
         attestation returns the stored job and changes nothing.
       x-error-codes:
-        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-        permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `work` scope or access to a queue in the request.
         invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
         not_found: No job has this ID.
         failed_precondition: |
@@ -737,8 +734,8 @@ paths:
         Ends the attempt without an outcome. The job is requeued with `run_at` set to now plus `retry_delay_seconds`, or plus an exponential
         backoff with jitter if that field is omitted. The job becomes `dead` if `terminal` is true or `max_attempts` is exhausted.
       x-error-codes:
-        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-        permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `work` scope or access to a queue in the request.
         invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
         not_found: The job does not exist, or the caller does not currently hold it.
         failed_precondition: The server or the queue requires a `fencing_token`, and the call has none.
@@ -768,11 +765,11 @@ paths:
       x-of-holder: true
       summary: Release a claim without using an attempt
       description: |
-        Requeues the job, for example when a worker shuts down. With `delay_seconds` (since 1.9.0), the call postpones the job. The attempt
+        Requeues the job, for example when a worker shuts down. With `delay_seconds`, the call postpones the job. The attempt
         does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
       x-error-codes:
-        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-        permission_denied: The credential lacks the `work` scope (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `work` scope.
         invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
         not_found: The job does not exist, or the caller does not currently hold it.
         failed_precondition: The server or the queue requires a `fencing_token`, and the call has none.
@@ -804,8 +801,8 @@ paths:
         Immediately marks a queued or claimed job `cancelled`. The holder's next call is rejected as a lost claim. The call is idempotent:
         cancelling a cancelled job returns the job unchanged.
       x-error-codes:
-        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-        permission_denied: The credential lacks the `operate` scope (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `operate` scope.
         invalid_argument: The `job_id` in the path is malformed.
         not_found: No job has this ID.
         failed_precondition: The job is already `succeeded` or `dead`.
@@ -828,12 +825,12 @@ paths:
         Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one.
         `attempts` is not reset.
       x-error-codes:
-        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-        permission_denied: The credential lacks the `operate` scope (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `operate` scope.
         invalid_argument: The `job_id` in the path is malformed.
         not_found: No job has this ID.
         failed_precondition: |
-          The job is not `dead` or `cancelled`. Since 1.5.0, also returned with `stale_base` if the job validates an integration whose paths
+          The job is not `dead` or `cancelled`. Also returned with `stale_base` if the job validates an integration whose paths
           have a conflicting change, made either between that integration and its `base`, or later from a `base` older than that
           integration. Integrate the change again.
         already_exists: Another unfinished job in this queue has the same `unique_key`.
@@ -894,7 +891,7 @@ paths:
       x-since: 1.9.0
       summary: List the jobs that depend on a job
       description: |
-        Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A
+        Returns one page of the jobs that name this job in `after`, newest first. A parent that has waited for this job is included. A
         credential restricted to specific queues sees only the dependents in those queues.
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing.
@@ -1106,7 +1103,7 @@ paths:
         permission_denied: The credential lacks the `work` scope.
         invalid_argument: |
           A field is missing, malformed or out of range, or the page token was not issued by this operation. Also returned with the reason
-          `removed` if a child has been deleted, for example by the retention of a server before 1.10.0.
+          `removed` if a child has been deleted.
         not_found: The job does not exist, or the caller does not currently hold it.
       parameters:
         - $ref: '#/components/parameters/JobId'
@@ -1498,10 +1495,10 @@ paths:
       summary: Get the attestation of a job
       description: |
         Returns the attestation of the accepted completion, byte for byte, with its original media type. Its SHA-256 is the job's
-        `attestation_digest`. An attestation can have a longer or shorter retention period than its job (since 1.7.0).
+        `attestation_digest`. An attestation can have a longer or shorter retention period than its job.
       x-error-codes:
-        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-        permission_denied: The credential lacks the `read` scope (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope.
         invalid_argument: The `job_id` in the path is malformed.
         not_found: The job does not exist or has no attestation, or retention has deleted the attestation.
       parameters:
@@ -1534,8 +1531,8 @@ paths:
         A job matches if it is in the queue, has the outcome `passed`, finished within `max_age_seconds` by the database clock, and still
         has its attestation. Its statement must have the `input_digest` and the result `PASSED`, name the sandbox `bubblewrap` or
         `container`, and list only artifacts that are stored. The server must have verified the signature, with a key that has not been
-        revoked since. A signed failure with the same queue and `input_digest` ends the reuse of all earlier jobs. A job that a server
-        before 1.10.0 completed never matches.
+        revoked since. A signed failure with the same queue and `input_digest` ends the reuse of all earlier jobs. A job that was
+        completed without a record for reuse never matches.
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing.
         permission_denied: The credential lacks the `read` scope or access to a queue.
@@ -1714,7 +1711,7 @@ paths:
       summary: Get a gate and its decision
       description: |
         Returns the state of each check, and the decision that `agwp gate` makes from the same jobs. If jobs have the labels of `agwp gate`
-        but no gate was created, as with a command before 1.10.0, the oldest job of each name defines a check.
+        but no gate was created, the oldest job of each name defines a check.
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing.
         permission_denied: The credential lacks the `read` scope.
@@ -1747,8 +1744,8 @@ paths:
       description: |
         Returns one page of queues with their depths, sorted by name. A credential restricted to specific queues sees only those queues.
       x-error-codes:
-        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-        permission_denied: The credential lacks the `read` scope (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope.
         invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
       parameters:
         - name: page_size
@@ -1792,11 +1789,11 @@ paths:
       x-scopes: [read]
       summary: Get a queue
       description: |
-        Returns the queue, its job counts by state and the age of its oldest claimable job. Since 1.2.0 the response also lists the workers
+        Returns the queue, its job counts by state and the age of its oldest claimable job. The response also lists the workers
         that made calls without a fencing token.
       x-error-codes:
-        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-        permission_denied: The credential lacks the `read` scope or access to a queue in the request (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope or access to a queue in the request.
         invalid_argument: The `queue` in the path is malformed.
         not_found: The queue does not exist.
       parameters:
@@ -1815,17 +1812,17 @@ paths:
       description: |
         Atomically updates the specified settings and leaves the others unchanged. A paused queue accepts new jobs but allows no new claims;
         existing claims continue. Fencing and attestation requirements apply to all subsequent calls. Before you enable them, check
-        `unfenced_calls` and `attestation_faults` (since 1.6.0) to see which workers would be rejected. Setting a requirement creates the
-        queue if it does not exist (since 1.4.0).
+        `unfenced_calls` and `attestation_faults` to see which workers would be rejected. Setting a requirement creates the
+        queue if it does not exist.
 
         A call that pauses the queue or sets a limit waits for in-flight claim requests, so that `depth` includes their jobs. It waits at
-        most 3 seconds, and a claim request that takes longer may still receive jobs (since 1.8.0).
+        most 3 seconds, and a claim request that takes longer may still receive jobs.
       x-error-codes:
-        unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-        permission_denied: The credential lacks the `operate` scope or access to a queue in the request (since 1.4.0).
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `operate` scope or access to a queue in the request.
         invalid_argument: A field is malformed; `errors` identifies the field.
         not_found: The queue does not exist, and the request is empty or sets only `paused`.
-        failed_precondition: The queue would have a `rate_limit_per_key` without being `fair`, or the index for `fair` cannot be built (since 1.10.0).
+        failed_precondition: The queue would have a `rate_limit_per_key` without being `fair`, or the index for `fair` cannot be built.
       parameters:
         - $ref: '#/components/parameters/QueueName'
       requestBody:
@@ -1852,7 +1849,7 @@ paths:
       summary: Get the recent throughput, backlog and job duration of queues
       description: |
         Returns statistics for the last hour, day or week, summed over all replicas. They are meant for charts: they can be 10 seconds old,
-        and they omit the work of servers before 1.9.0 and the last 2 seconds of a server that stopped. Retention does not change them.
+        and they omit the last 2 seconds of a server that stopped. Retention does not change them.
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing.
         permission_denied: The credential lacks the `read` scope or access to a queue in the request.
@@ -1972,7 +1969,7 @@ paths:
         - name: group_by
           in: query
           description: |
-            The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker`, `label` or, since 1.10.0, `type`. With `label`, a
+            The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker`, `label` or `type`. With `label`, a
             job counts once for each of its labels. Defaults to state.
           x-server-default: state
           schema:
@@ -2341,7 +2338,7 @@ paths:
         Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from
         the `job` template, however many servers share the database. The job's `run_at` is the scheduled time. If the template has a
         `unique_key`, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the
-        update changes `job` and the new times do not include that run (since 1.8.0).
+        update changes `job` and the new times do not include that run.
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing.
         permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request.
@@ -2666,7 +2663,7 @@ paths:
       description: |
         Returns the sealed events that follow `after`, ordered by `seq`. An event is sealed once it is part of the hash chain. `seq` has no
         gaps and events never change, so resume from the last `seq` that you received. An empty list means that no later event is sealed
-        yet. Every accepted change and every rejected completion is sealed within 5 seconds. Since 1.7.0 an operator can truncate the log,
+        yet. Every accepted change and every rejected completion is sealed within 5 seconds. An operator can truncate the log,
         and the response then starts at the oldest retained event. If its `seq` is higher than you expected, ask the operator for the
         archive.
 
@@ -3220,8 +3217,7 @@ components:
       type: http
       scheme: bearer
       description: |
-        A token from `agwp-server token create`, or a JWT from an issuer that the server trusts. Since 1.4.0; older servers ignore the
-        token.
+        A token from `agwp-server token create`, or a JWT from an issuer that the server trusts.
 
   headers:
     X-Request-Id:
@@ -3232,7 +3228,7 @@ components:
     Agwp-Ignored-Fields:
       description: |
         The unknown fields and query parameters that the server ignored, separated by a comma and a space. Every operation can send this
-        header (since 1.9.0); it is absent if nothing was ignored. Protobuf fields are named by number. Null fields and the contents of
+        header; it is absent if nothing was ignored. Protobuf fields are named by number. Null fields and the contents of
         `payload` and `result` are never reported. Names are percent-encoded and truncated to 64 characters. The list ends with `...` if it
         would exceed 20 names or 1024 characters.
       schema:
@@ -3245,7 +3241,7 @@ components:
         format: int32
       example: 1
     WWW-Authenticate:
-      description: The authentication scheme, `Bearer`. Sent with `unauthenticated` since 1.4.0.
+      description: The authentication scheme, `Bearer`. Sent with `unauthenticated`.
       schema:
         type: string
       example: Bearer
@@ -3534,7 +3530,7 @@ components:
           description: |
             Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is
             `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's
-            `concurrency_key`). Since 1.10.0, `sequence` means that an earlier job of the `sequence_key` has not finished, `children`
+            `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `children`
             that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by
             getJob, and absent if the job is claimable. Later releases may add values.
           x-extensible-enum: [run_at, paused, concurrency_limit, concurrency_key, rate_limit, after, sequence, children, rate_limit_per_key]
@@ -3552,7 +3548,7 @@ components:
         claimed_at:
           type: string
           format: date-time
-          description: When the most recent claim started. Absent if the job was never claimed, or if a server before 1.7.0 granted that claim.
+          description: When the most recent claim started. Absent if the job was never claimed, or if the time was not recorded.
           x-protobuf-index: 29
           x-since: 1.7.0
         labels:
@@ -3734,9 +3730,9 @@ components:
           type: string
           description: |
             A machine-readable reason: the value that the worker sent to failJob (`failed` by default), or `lease_expired` if the lease of
-            the last allowed attempt expired. Since 1.7.0 it can also be `no_claims_left` if the job reached the highest possible fencing
-            token, or `dependency_failed` if a dependency in `after` did not pass. Since 1.9.0 it is `timeout` if the attempt exceeded
-            `timeout_seconds`. Since 1.10.0 it is `superseded` if a later job of the sequence cancelled the job, `not_started` if the job
+            the last allowed attempt expired. It can also be `no_claims_left` if the job reached the highest possible fencing
+            token, or `dependency_failed` if a dependency in `after` did not pass. It is `timeout` if the attempt exceeded
+            `timeout_seconds`. It is `superseded` if a later job of the sequence cancelled the job, `not_started` if the job
             was not claimed before `start_by`, or `parent_cancelled` if the parent was cancelled while it waited for the job.
           x-protobuf-index: 1
         message:
@@ -3839,7 +3835,7 @@ components:
           maxItems: 16
           description: |
             Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas,
-            double quotes, backslashes and control characters. Before 1.9.0, only `A-Z a-z 0-9 . _ : / @ = + -` were accepted.
+            double quotes, backslashes and control characters.
           items:
             type: string
             minLength: 1
@@ -3897,11 +3893,9 @@ components:
             maxLength: 128
             pattern: '^[A-Za-z0-9._:-]+$'
           description: |
-            Up to 10000 dependencies (100 before 1.9.0). The job stays `queued` and cannot be claimed until all of them have succeeded with
+            Up to 10000 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with
             the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters
             of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.
-
-            A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
           x-protobuf-index: 15
           x-since: 1.7.0
         on_dependency_failure:
@@ -3954,8 +3948,6 @@ components:
           description: |
             An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`, unique within a batch. For 24 hours, the same principal and ID
             return the original job in its current state, even if it has finished. The other fields, except `traceparent`, must be the same.
-
-            A server before 1.10.0 ignores this field and returns the job without it.
           x-protobuf-index: 20
           x-since: 1.10.0
         sequence_key:
@@ -3965,8 +3957,6 @@ components:
           description: |
             The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing.
             `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.
-
-            A server before 1.10.0 ignores this field and returns the job without it.
           x-protobuf-index: 21
           x-since: 1.10.0
         sequence_mode:
@@ -4007,8 +3997,6 @@ components:
           description: |
             The deadline for the first claim, by the database clock, in the years 1 to 9999. Within a second after it, a job that was never
             claimed becomes `dead` with the reason `not_started`. Must not be before `run_at`.
-
-            A server before 1.10.0 ignores this field and returns the job without it.
           x-protobuf-index: 25
           x-since: 1.10.0
         delay_seconds:
@@ -4020,8 +4008,6 @@ components:
           description: |
             How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot
             be combined with it.
-
-            A server before 1.10.0 ignores this field and returns the job without it.
           x-protobuf-index: 26
           x-since: 1.10.0
         type:
@@ -4032,8 +4018,6 @@ components:
           description: |
             The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many
             kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
-
-            A server before 1.10.0 ignores this field and returns the job without it.
           x-protobuf-index: 27
           x-since: 1.10.0
       example:
@@ -4167,7 +4151,7 @@ components:
           minimum: 1
           maximum: 1000
           description: |
-            The maximum number of jobs to claim, 1 to 1000 (100 before 1.10.0). Fewer are returned once their payloads total 8 MiB, or if the
+            The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the
             server is low on memory. Defaults to 1.
           x-server-default: 1
           x-protobuf-data-type: uint32
@@ -4179,7 +4163,7 @@ components:
           pattern: '^[A-Za-z0-9._:-]+$'
           description: |
             An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder
-            returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait.
+            returns the same jobs while they are still held. A retry with `wait_seconds` 0 also ends the original call's wait.
             Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call
             commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
           x-made-by-client: true
@@ -4205,7 +4189,7 @@ components:
         fencing_enforced:
           type: boolean
           description: |
-            True if the server checks every `fencing_token` that it receives. Servers before 1.2.0 omit this field, and 1.0.0 ignores the
+            True if the server checks every `fencing_token` that it receives. A server that omits this field may ignore the
             token.
           x-protobuf-index: 2
           x-since: 1.2.0
@@ -4274,8 +4258,7 @@ components:
         omit_payload:
           type: boolean
           description: |
-            If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false. Older servers
-            always return the payload.
+            If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false.
           x-server-default: false
           x-protobuf-index: 6
           x-since: 1.8.0
@@ -4345,8 +4328,8 @@ components:
           allOf:
             - $ref: '#/components/schemas/ClaimNext'
           description: |
-            If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers
-            before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
+            If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If
+            `next_job` is absent, call claimJob.
           x-protobuf-index: 8
           x-since: 1.3.0
       example:
@@ -4364,8 +4347,7 @@ components:
         A signed or unsigned statement of what was validated. If the queue requires attestations, it must be an in-toto Statement v1 or
         v0.1: bare, in a DSSE envelope or in a Sigstore bundle. It must then be strict UTF-8 JSON without duplicate keys, nested at most 32
         levels deep, with 1 to 64 subjects that each have a digest. An envelope needs 1 to 8 signatures, with a `keyid` of at most 256
-        characters. Other queues accept any bytes (1.4.0 and 1.5.0 rejected invalid content with these media types on every queue). Before
-        1.9.0, neither a Statement v0.1 nor a Sigstore bundle satisfied a queue that requires attestations.
+        characters. Other queues accept any bytes.
       required: [media_type, body]
       properties:
         media_type:
@@ -4375,7 +4357,7 @@ components:
           pattern: '^[A-Za-z0-9!#$&^_.+-]+/[A-Za-z0-9!#$&^_.+-]+$'
           description: |
             The media type of the body, 3 to 128 characters: `application/vnd.in-toto+json` for an in-toto Statement,
-            `application/vnd.dsse.envelope.v1+json` for a signed Statement, or any other `type/subtype` without parameters. Since 1.9.0 the
+            `application/vnd.dsse.envelope.v1+json` for a signed Statement, or any other `type/subtype` without parameters. The
             server also parses `application/vnd.in-toto.PREDICATE+dsse` as a DSSE envelope, and `application/vnd.dev.sigstore.bundle+json`
             and `application/vnd.dev.sigstore.bundle.v0.3+json` as a Sigstore bundle. Other types are not parsed.
           x-protobuf-index: 1
@@ -4445,8 +4427,8 @@ components:
           allOf:
             - $ref: '#/components/schemas/ClaimNext'
           description: |
-            If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers
-            before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
+            If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If
+            `next_job` is absent, call claimJob.
           x-protobuf-index: 7
           x-since: 1.3.0
       example:
@@ -6066,7 +6048,7 @@ components:
           type: array
           minItems: 1
           maxItems: 1000
-          description: The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
+          description: The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
           items:
             $ref: '#/components/schemas/JobCompletion'
           x-protobuf-index: 1
@@ -6108,7 +6090,7 @@ components:
           type: array
           minItems: 1
           maxItems: 1000
-          description: The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
+          description: The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
           items:
             $ref: '#/components/schemas/JobFailure'
           x-protobuf-index: 1
@@ -6478,7 +6460,7 @@ components:
           description: |
             Why a queue that requires attestations would reject the attestation: `malformed` (it does not match its media type),
             `over_limit` (it exceeds a parsing limit; see Attestation), `not_a_statement` (another media type, or a DSSE envelope or
-            Sigstore bundle with other content), `old_statement` (a Statement v0.1, reported only by servers before 1.9.0), or `other_job`,
+            Sigstore bundle with other content), `old_statement` (a Statement v0.1, only in stored counts), or `other_job`,
             `other_principal`, `other_subject` or `other_attempt` (that value does not match the completion). A completion with several
             defects is counted under each.
             Later releases may add values.
@@ -7114,8 +7096,7 @@ components:
           maxLength: 256
           pattern: '^[A-Za-z0-9._:-]+$'
           description: |
-            Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. A server before 1.10.0 rejects this field in JSON, but
-            ignores it in Protobuf and changes the jobs of every type.
+            Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
           x-protobuf-index: 14
           x-since: 1.10.0
       example:
@@ -7589,10 +7570,9 @@ components:
             day fields are restricted, a date needs to match only one of them. A day field is unrestricted only if it is `*`, alone or with
             a step of 1. Required for a new schedule; otherwise unchanged if omitted.
 
-            Since 1.9.0, the macros `@hourly`, `@daily`, `@midnight`, `@weekly`, `@monthly`, `@yearly` and `@annually`, `?` in a day field,
+            The macros `@hourly`, `@daily`, `@midnight`, `@weekly`, `@monthly`, `@yearly` and `@annually`, `?` in a day field,
             and ranges that wrap, such as `FRI-MON`, are accepted and returned as plain cron. The day of month can be `L` (the last day) or
-            `L-2` (two days earlier). The day of week can be `1#2` (the second Monday) or `5L` (the last Friday). Older replicas do not run
-            a schedule with `L` or `#`.
+            `L-2` (two days earlier). The day of week can be `1#2` (the second Monday) or `5L` (the last Friday).
           x-protobuf-index: 1
           x-since: 1.7.0
         time_zone:
@@ -7603,7 +7583,7 @@ components:
             The IANA time zone for `cron`, 1 to 64 characters, for example `Europe/Berlin`. If a daylight saving change skips a run time,
             the job is enqueued right after the change. If the change repeats a time, a job with a fixed hour is enqueued once. With `*` as
             the hour, a job is enqueued whenever the local time matches. Defaults to `UTC`. For an existing schedule, unchanged if omitted.
-            Since 1.9.0, the name is accepted in any case and returned in its IANA spelling.
+            The name is accepted in any case and returned in its IANA spelling.
           x-server-default: UTC
           x-protobuf-index: 2
           x-since: 1.7.0
@@ -7670,12 +7650,12 @@ components:
           type: string
           description: |
             The event kind: `job_enqueued`, `job_claimed`, `job_heartbeat`, `job_completed`, `job_failed`, `job_released`, `job_cancelled`,
-            `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added` or
-            `key_revoked`. Since 1.5.0: `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was
-            granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried) and
-            `integration_refused`. Since 1.7.0: `database_restored`, `jobs_removed`, `records_removed` (attestations, leases,
+            `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added`,
+            `key_revoked`, `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was
+            granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried),
+            `integration_refused`, `database_restored`, `jobs_removed`, `records_removed` (attestations, leases,
             integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs),
-            `job_moved`, `webhook_updated` and `webhook_removed`. Since 1.10.0: `job_step_saved`. Later releases may add values. If the server
+            `job_moved`, `webhook_updated`, `webhook_removed` and `job_step_saved`. Later releases may add values. If the server
             does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
           x-protobuf-index: 2
           x-since: 1.4.0
@@ -7761,8 +7741,8 @@ components:
           type: string
           description: |
             Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For
-            `job_completed` (since 1.6.0), the attestation's defects as AttestationFaults kinds, for example
-            `attestation_faults=other_job,other_subject`. For `job_enqueued` (since 1.9.0), the job's `subject`, as `subject=gitCommit:<hex>`.
+            `job_completed`, the attestation's defects as AttestationFaults kinds, for example
+            `attestation_faults=other_job,other_subject`. For `job_enqueued`, the job's `subject`, as `subject=gitCommit:<hex>`.
             For `job_step_saved`, the step, as `step=export revision=0 children=3`.
           x-protobuf-index: 16
           x-since: 1.4.0
@@ -8440,19 +8420,19 @@ components:
             (a later claim under the caller's name holds the job), `fencing_token_required` (a required token is missing), `job_ended` (the
             job is `succeeded` or `dead`) and `job_cancelled`.
 
-            For completions by the holder (since 1.4.0): `attestation_required` (a required in-toto Statement is missing),
+            For completions by the holder: `attestation_required` (a required in-toto Statement is missing),
             `attestation_unsigned` (the queue requires a signature), `attestation_invalid` (no signature verifies with the caller's keys)
             and `attestation_mismatch` (a required attestation names another subject, job, attempt or principal).
 
-            For file leases and integrations (since 1.5.0): `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call
+            For file leases and integrations: `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call
             is waiting for one), `not_holder` (no lease of the caller covers the path), `stale_fencing_token` (the token does not match the
             lease, or an overlapping lease has since been granted), `lease_released`, `lease_expired`, `unknown_integration` and
             `stale_base` (the path has changed since `base`, or `base` is not an integration in the repository).
 
-            For any of these records (since 1.7.0): `removed` (the record was not found and is old enough for retention to have deleted it).
-            For any call (since 1.8.0): `slow_body` (the request body timed out; nothing was applied, so the request can be retried
+            For any of these records: `removed` (the record was not found and is old enough for retention to have deleted it).
+            For any call: `slow_body` (the request body timed out; nothing was applied, so the request can be retried
             unchanged).
-            For sequences (since 1.10.0): `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry).
+            For sequences: `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry).
           x-extensible-enum:
             - unknown_job
             - not_holder

@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.agwp</groupId>
   <artifactId>java-lint</artifactId>
-  <version>1.11.0-SNAPSHOT</version>
+  <version>2.0.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <description>The compiler plugins that .ci/lint-java runs. .ci/linters downloads them.</description>
 

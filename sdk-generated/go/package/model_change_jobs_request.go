@@ -32,7 +32,7 @@ type ChangeJobsRequest struct {
 	RequestId *string `json:"request_id,omitempty"`
 	// Only jobs in this state, 1 to 16 characters. Must be a state that `change` applies to, such as `dead` for `retry`.
 	State *string `json:"state,omitempty"`
-	// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. A server before 1.10.0 rejects this field in JSON, but ignores it in Protobuf and changes the jobs of every type.
+	// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
 	Type *string `json:"type,omitempty"`
 }
 

@@ -12,9 +12,9 @@ type ClaimJobRequest struct {
 	LeaseSeconds *int32 `json:"lease_seconds,omitempty"`
 	// Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
 	WaitSeconds *int32 `json:"wait_seconds,omitempty"`
-	// The maximum number of jobs to claim, 1 to 1000 (100 before 1.10.0). Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.
+	// The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.
 	MaxJobs *int32 `json:"max_jobs,omitempty"`
-	// An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
+	// An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. A retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
 	RequestId *string `json:"request_id,omitempty"`
 }
 

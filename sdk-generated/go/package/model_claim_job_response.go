@@ -6,7 +6,7 @@ package agwp
 type ClaimJobResponse struct {
 	// The claimed jobs in claim order, at most `max_jobs`; empty when nothing was claimable.
 	Jobs []Job `json:"jobs"`
-	// True if the server checks every `fencing_token` that it receives. Servers before 1.2.0 omit this field, and 1.0.0 ignores the token.
+	// True if the server checks every `fencing_token` that it receives. A server that omits this field may ignore the token.
 	FencingEnforced *bool `json:"fencing_enforced,omitempty"`
 }
 

@@ -18,7 +18,7 @@ type CompleteJobRequest struct {
 	LogUrl *string `json:"log_url,omitempty"`
 	// The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `failed_precondition` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
 	FencingToken *uint64 `json:"fencing_token,omitempty"`
-	// If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
+	// If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If `next_job` is absent, call claimJob.
 	ClaimNext *ClaimNext `json:"claim_next,omitempty"`
 }
 

@@ -24,7 +24,7 @@ type EnqueueJobRequest struct {
 	ConcurrencyKey *string `json:"concurrency_key,omitempty"`
 	// The job's trace, in W3C Trace Context `traceparent` format. If omitted, the request header of that name is used. If the header is also missing, a server that exports traces uses its own trace of the request.
 	Traceparent *string `json:"traceparent,omitempty"`
-	// Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas, double quotes, backslashes and control characters. Before 1.9.0, only `A-Z a-z 0-9 . _ : / @ = + -` were accepted.
+	// Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas, double quotes, backslashes and control characters.
 	Labels []string `json:"labels,omitempty"`
 	// The delay in seconds before the second attempt, 1 to 86400. The delay doubles with each further attempt. If omitted, the queue's setting applies (see UpdateQueueRequest).
 	RetryDelaySeconds *int32 `json:"retry_delay_seconds,omitempty"`
@@ -34,7 +34,7 @@ type EnqueueJobRequest struct {
 	NonRetryableReasons *string `json:"non_retryable_reasons,omitempty"`
 	// The name by which other jobs in the same enqueueJobs call refer to this job in `after`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Must be unique within the call.
 	Name *string `json:"name,omitempty"`
-	// Up to 10000 dependencies (100 before 1.9.0). The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
+	// Up to 10000 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.
 	After []string `json:"after,omitempty"`
 	// The action when a dependency in `after` finishes without passing. `cancel` marks this job `cancelled`, with the reason `dependency_failed` in `last_error`. `keep` leaves it waiting, so that the dependency can be retried. `run` makes it claimable once all dependencies have finished. Defaults to cancel.
 	OnDependencyFailure *DependencyFailure `json:"on_dependency_failure,omitempty"`
@@ -44,9 +44,9 @@ type EnqueueJobRequest struct {
 	TimeoutSeconds *int32 `json:"timeout_seconds,omitempty"`
 	// The git commit or artifact to validate, in lower-case hex: `gitCommit:` followed by 40 or 64 digits, `sha512:` followed by 128 digits, or `sha256:` followed by 64 digits. A required attestation must name this subject, and also the `subject_digest` if the job has both.
 	Subject *string `json:"subject,omitempty"`
-	// An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`, unique within a batch. For 24 hours, the same principal and ID return the original job in its current state, even if it has finished. The other fields, except `traceparent`, must be the same.  A server before 1.10.0 ignores this field and returns the job without it.
+	// An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`, unique within a batch. For 24 hours, the same principal and ID return the original job in its current state, even if it has finished. The other fields, except `traceparent`, must be the same.
 	RequestId *string `json:"request_id,omitempty"`
-	// The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing. `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.  A server before 1.10.0 ignores this field and returns the job without it.
+	// The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing. `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.
 	SequenceKey *string `json:"sequence_key,omitempty"`
 	// What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries, whether they pass or not. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
 	SequenceMode *SequenceMode `json:"sequence_mode,omitempty"`
@@ -54,11 +54,11 @@ type EnqueueJobRequest struct {
 	SequenceVersion *uint64 `json:"sequence_version,omitempty"`
 	// The longest delay in seconds of a series of jobs that replace each other, 1 to 31536000, counted from the first job's enqueueing. Limits `run_at`, so that constant updates cannot postpone the work forever. Requires the `sequence_mode` `replace`.
 	MaxDelaySeconds *int32 `json:"max_delay_seconds,omitempty"`
-	// The deadline for the first claim, by the database clock, in the years 1 to 9999. Within a second after it, a job that was never claimed becomes `dead` with the reason `not_started`. Must not be before `run_at`.  A server before 1.10.0 ignores this field and returns the job without it.
+	// The deadline for the first claim, by the database clock, in the years 1 to 9999. Within a second after it, a job that was never claimed becomes `dead` with the reason `not_started`. Must not be before `run_at`.
 	StartBy *time.Time `json:"start_by,omitempty"`
-	// How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot be combined with it.  A server before 1.10.0 ignores this field and returns the job without it.
+	// How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot be combined with it.
 	DelaySeconds *int32 `json:"delay_seconds,omitempty"`
-	// The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.  A server before 1.10.0 ignores this field and returns the job without it.
+	// The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
 	Type *string `json:"type,omitempty"`
 }
 

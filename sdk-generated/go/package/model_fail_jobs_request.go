@@ -4,7 +4,7 @@ package agwp
 
 // FailJobsRequest: A batch of failed attempts.
 type FailJobsRequest struct {
-	// The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
+	// The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
 	Failures []JobFailure `json:"failures"`
 }
 

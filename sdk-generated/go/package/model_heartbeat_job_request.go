@@ -14,7 +14,7 @@ type HeartbeatJobRequest struct {
 	StatusMessage *string `json:"status_message,omitempty"`
 	// The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
 	FencingToken *uint64 `json:"fencing_token,omitempty"`
-	// If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false. Older servers always return the payload.
+	// If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false.
 	OmitPayload *bool `json:"omit_payload,omitempty"`
 }
 

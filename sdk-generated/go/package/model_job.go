@@ -58,11 +58,11 @@ type Job struct {
 	AttestationKeyId *string `json:"attestation_key_id,omitempty"`
 	// Jobs in the queue that share this key are claimed one at a time, or up to the queue's per-key limit.
 	ConcurrencyKey *string `json:"concurrency_key,omitempty"`
-	// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). Since 1.10.0, `sequence` means that an earlier job of the `sequence_key` has not finished, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
+	// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
 	WaitingFor *string `json:"waiting_for,omitempty"`
 	// The trace in which the job was enqueued, in W3C Trace Context `traceparent` format. A worker that continues this trace appears in the same trace as the producer.
 	Traceparent *string `json:"traceparent,omitempty"`
-	// When the most recent claim started. Absent if the job was never claimed, or if a server before 1.7.0 granted that claim.
+	// When the most recent claim started. Absent if the job was never claimed, or if the time was not recorded.
 	ClaimedAt *time.Time `json:"claimed_at,omitempty"`
 	// The labels set by the producer, for filtering with listJobs.
 	Labels []string `json:"labels,omitempty"`

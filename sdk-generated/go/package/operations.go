@@ -15,7 +15,6 @@ GetPermissions: Get the caller's permissions.
 Returns the principal, scopes and queues of the credential in the request, so that a client can offer only the actions that are
 allowed. Without authentication, the caller is `local` and has every permission.
 
-Requires server 1.10.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -43,7 +42,6 @@ By default, an attempt can store 256 MiB in 1,000 files. The first upload of an 
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
 If the response is lost, the request is retried automatically.
-Requires server 1.10.0 or later.
 A [LostClaimError] means that the caller does not hold the job.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
@@ -71,7 +69,6 @@ Like getJobArtifact, for a file that listDependencyArtifacts returns. The call c
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
 If the response is lost, the request is retried automatically.
-Requires server 1.10.0 or later.
 A [LostClaimError] means that the caller does not hold the job.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
@@ -106,7 +103,6 @@ compare the SHA-256 of the bytes with the artifact's `digest`.
 
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-Requires server 1.10.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -137,7 +133,6 @@ producer had that access.
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
 If the response is lost, the request is retried automatically.
-Requires server 1.10.0 or later.
 A [LostClaimError] means that the caller does not hold the job.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
@@ -171,7 +166,6 @@ Returns one page of the finished files of the job's latest attempt, sorted by na
 
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-Requires server 1.10.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -205,7 +199,6 @@ GetAuditHead: Get the head of the audit log.
 Returns the last sealed `seq` and its hash, which covers the whole log up to that event. If the server has a signing key, the
 response includes a signed checkpoint. A checkpoint stored elsewhere lets you prove that the log was later truncated or rewritten.
 
-Requires server 1.4.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -232,7 +225,7 @@ ListAuditEvents: List audit log events in order.
 
 Returns the sealed events that follow `after`, ordered by `seq`. An event is sealed once it is part of the hash chain. `seq` has no
 gaps and events never change, so resume from the last `seq` that you received. An empty list means that no later event is sealed
-yet. Every accepted change and every rejected completion is sealed within 5 seconds. Since 1.7.0 an operator can truncate the log,
+yet. Every accepted change and every rejected completion is sealed within 5 seconds. An operator can truncate the log,
 and the response then starts at the oldest retained event. If its `seq` is higher than you expected, ask the operator for the
 archive.
 
@@ -240,7 +233,6 @@ To verify an event, check two hashes. `leaf_hash` is the SHA-256 of a 0 byte fol
 a 1 byte, the previous `chain_hash` (32 zero bytes for the first event), `seq` as 8 big-endian bytes, and `leaf_hash`. All other
 fields are decoded from `preimage`.
 
-Requires server 1.4.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -296,7 +288,6 @@ that takes a minute to do so. The stream also closes when the credential becomes
 reconnect to continue. Always set `after` for an EventSource. Some implementations, including Firefox, store no ID before their
 first event and would miss events while disconnected.
 
-Requires server 1.7.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -330,7 +321,6 @@ The call is idempotent. Another call with the same ID and commit replaces the ch
 `subject_line` and `author` that it has.
 
 If the response is lost, the request is retried automatically.
-Requires server 1.10.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -352,11 +342,10 @@ func (c *Client) CreateGate(ctx context.Context, request CreateGateRequest) (*Cr
 GetGate: Get a gate and its decision.
 
 Returns the state of each check, and the decision that `agwp gate` makes from the same jobs. If jobs have the labels of `agwp gate`
-but no gate was created, as with a command before 1.10.0, the oldest job of each name defines a check.
+but no gate was created, the oldest job of each name defines a check.
 
 gateId: The ID of the gate, 32 lower-case hex digits.
 
-Requires server 1.10.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -397,7 +386,6 @@ ListGates: List gates.
 Returns one page of gates, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those
 queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
 
-Requires server 1.10.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -431,7 +419,6 @@ Returns the integration, with a state that reflects its validation job.
 
 integrationId: The `integration_id` returned by integrate, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-Requires server 1.5.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -463,7 +450,6 @@ integration's `state`. As with enqueueJob, the credential then also needs the `e
 returns the original integration with status 200, even if the leases have ended or `max_attempts` and `fencing_tokens` differ.
 
 If the response is lost, the request is retried automatically.
-Requires server 1.5.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
 
@@ -505,7 +491,6 @@ ListIntegrations: List the integrations of a repository, newest first.
 Returns one page of integrations, newest first. A page can have fewer than `page_size` integrations if their paths are long. Follow
 `next_page_token` until it is absent; new integrations do not shift the pages.
 
-Requires server 1.5.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -545,7 +530,6 @@ Unlike other operations, changeJobs rejects unknown JSON fields, because an igno
 `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
 
 If the response is lost, the request is retried only if it sets request_id.
-Requires server 1.7.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -569,7 +553,6 @@ Returns the number of jobs found and changed so far.
 
 jobChangeId: The `job_change_id` returned by changeJobs, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-Requires server 1.7.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -592,7 +575,6 @@ Stops the bulk operation. Changes already made are not rolled back.
 jobChangeId: The `job_change_id` returned by changeJobs, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
 If the response is lost, the request is retried automatically.
-Requires server 1.7.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -619,8 +601,8 @@ jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _
 If the response is lost, the request is retried automatically.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
-  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-  - permission_denied: The credential lacks the `operate` scope (since 1.4.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `operate` scope.
   - invalid_argument: The `job_id` in the path is malformed.
   - not_found: No job has this ID.
   - failed_precondition: The job is already `succeeded` or `dead`.
@@ -647,13 +629,13 @@ With `wait_seconds`, the call long-polls for a job and returns an empty list if 
 `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same jobs, unchanged, while they are
 still held.
 
-`fencing_enforced` in the response distinguishes a server that checks fencing tokens from an older server that ignores them.
+`fencing_enforced` in the response declares that the server checks fencing tokens.
 
 If the response is lost, the request is retried automatically.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
-  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-  - permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `work` scope or access to a queue in the request.
   - invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
 */
 func (c *Client) ClaimJob(ctx context.Context, request ClaimJobRequest) (*ClaimJobResponse, error) {
@@ -670,11 +652,11 @@ func (c *Client) ClaimJob(ctx context.Context, request ClaimJobRequest) (*ClaimJ
 CompleteJob: Complete a job with an outcome.
 
 Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The
-attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation (since
-1.4.0), the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other
-queues accept any attestation (before 1.4.0 and since 1.6.0) and report invalid ones in `attestation_faults`.
+attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation,
+the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other
+queues accept any attestation and report invalid ones in `attestation_faults`.
 
-`fencing_token` makes the call idempotent (since 1.1.0). Retrying an accepted completion with the same worker, token, outcome and
+`fencing_token` makes the call idempotent. Retrying an accepted completion with the same worker, token, outcome and
 attestation returns the stored job and changes nothing.
 
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -684,9 +666,9 @@ A [LostClaimError] means that the caller does not hold the job.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
 
-  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing.
 
-  - permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+  - permission_denied: The credential lacks the `work` scope or access to a queue in the request.
 
   - invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
 
@@ -716,13 +698,12 @@ is rejected. The whole batch is also rejected if an attestation that a queue req
 another job or principal. A completion with a `fencing_token` is idempotent.
 
 If the response is lost, the request is retried only if it sets completions.completion.fencing_token.
-Requires server 1.3.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
 
-  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing.
 
-  - permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+  - permission_denied: The credential lacks the `work` scope or access to a queue in the request.
 
   - invalid_argument: An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
     example `completions[3].completion.outcome`. Nothing was applied.
@@ -740,7 +721,7 @@ func (c *Client) CompleteJobsWith(ctx context.Context, request CompleteJobsReque
 
 // CountJobsQuery holds the parameters of CountJobs; nil fields are not sent.
 type CountJobsQuery struct {
-	// The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker`, `label` or, since 1.10.0, `type`. With `label`, a job counts once for each of its labels. Defaults to state.
+	// The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker`, `label` or `type`. With `label`, a job counts once for each of its labels. Defaults to state.
 	GroupBy *string `json:"group_by,omitempty"`
 	// Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
 	Queue *string `json:"queue,omitempty"`
@@ -762,25 +743,25 @@ type CountJobsQuery struct {
 	CreatedAfter *time.Time `json:"created_after,omitempty"`
 	// Only jobs enqueued before this time.
 	CreatedBefore *time.Time `json:"created_before,omitempty"`
-	// Only jobs with this `name`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.  Ignored by servers before 1.10.0.
+	// Only jobs with this `name`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 	Name *string `json:"name,omitempty"`
-	// Only jobs with this `unique_key`, 1 to 256 characters.  Ignored by servers before 1.10.0.
+	// Only jobs with this `unique_key`, 1 to 256 characters.
 	UniqueKey *string `json:"unique_key,omitempty"`
-	// Only jobs with this `concurrency_key`, 1 to 256 characters.  Ignored by servers before 1.10.0.
+	// Only jobs with this `concurrency_key`, 1 to 256 characters.
 	ConcurrencyKey *string `json:"concurrency_key,omitempty"`
-	// Only jobs with this `sequence_key`, 1 to 256 characters.  Ignored by servers before 1.10.0.
+	// Only jobs with this `sequence_key`, 1 to 256 characters.
 	SequenceKey *string `json:"sequence_key,omitempty"`
-	// Only jobs whose `job_id` ends with this string, 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
+	// Only jobs whose `job_id` ends with this string, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 	IdSuffix *string `json:"id_suffix,omitempty"`
-	// Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
+	// Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 	ParentId *string `json:"parent_id,omitempty"`
-	// Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.  Ignored by servers before 1.10.0.
+	// Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 	NameContains *string `json:"name_contains,omitempty"`
-	// Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
+	// Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 	RerunOf *string `json:"rerun_of,omitempty"`
-	// If true, only copies that rerunJob made. If false, only other jobs. Ignored by servers before 1.10.0.
+	// If true, only copies that rerunJob made. If false, only other jobs.
 	IsRerun *bool `json:"is_rerun,omitempty"`
-	// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Ignored by servers before 1.10.0.
+	// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
 	Type *string `json:"type,omitempty"`
 }
 
@@ -791,7 +772,6 @@ Counts the jobs that listJobs would return, grouped by `group_by`. Each page sca
 jobs have more than 10,000 distinct labels. Follow `next_page_token` and sum the pages to get totals. To count a whole queue by
 state in one call, use getQueue.
 
-Requires server 1.7.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -823,7 +803,7 @@ EnqueueJob: Enqueue a job.
 
 Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.
 
-`request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if
+`request_id` makes the call idempotent for 24 hours. `unique_key` deduplicates only while a job is unfinished: if
 such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status
 200 and store no job.
 
@@ -831,18 +811,18 @@ If the response is lost, the request is retried only if it sets unique_key or re
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
 
-  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing.
 
-  - permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0).
+  - permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request.
 
   - invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
 
   - payload_too_large: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
 
   - already_exists: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
-    unfinished job of another `type` has the `unique_key` (since 1.10.0).
+    unfinished job of another `type` has the `unique_key`.
 
-  - failed_precondition: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others (since 1.10.0).
+  - failed_precondition: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others.
 */
 func (c *Client) EnqueueJob(ctx context.Context, request EnqueueJobRequest) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{
@@ -858,25 +838,25 @@ EnqueueJobsWith: Enqueue up to 1,000 jobs atomically.
 
 Stores all of the jobs in one transaction, or none. Returns one job per entry, in request order. `unique_key` works as in enqueueJob
 and also deduplicates within the batch. Use `name` and `after` to define a dependency graph. The jobs can be in any order, with at
-most 10,000 `after` entries in total (since 1.7.0). Jobs with one `sequence_key` join their sequence in request order. To make the
-call idempotent, give every job a `request_id` (since 1.10.0).
+most 10,000 `after` entries in total. Jobs with one `sequence_key` join their sequence in request order. To make the
+call idempotent, give every job a `request_id`.
 
 If the response is lost, the request is retried only if it sets jobs.unique_key or jobs.request_id.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
 
-  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing.
 
-  - permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0).
+  - permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request.
 
   - invalid_argument: A job has a malformed field; `errors` identifies it, for example `jobs[3].queue`. Nothing was stored.
 
   - payload_too_large: A payload exceeds 256 KiB, or the body exceeds 4 MiB. Nothing was stored.
 
   - already_exists: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
-    unfinished job of another `type` has the `unique_key` (since 1.10.0).
+    unfinished job of another `type` has the `unique_key`.
 
-  - failed_precondition: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others (since 1.10.0).
+  - failed_precondition: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others.
 */
 func (c *Client) EnqueueJobsWith(ctx context.Context, request EnqueueJobsRequest) (*EnqueueJobsResponse, error) {
 	return call[EnqueueJobsResponse](ctx, c.transport, operation{
@@ -899,8 +879,8 @@ If the response is lost, the request is not retried; read the current state to s
 A [LostClaimError] means that the caller does not hold the job.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
-  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-  - permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `work` scope or access to a queue in the request.
   - invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
   - not_found: The job does not exist, or the caller does not currently hold it.
   - failed_precondition: The server or the queue requires a `fencing_token`, and the call has none.
@@ -922,11 +902,10 @@ changes nothing and does not affect the others. If any entry is malformed, or tw
 rejected.
 
 If the response is lost, the request is not retried; read the current state to see whether it took effect.
-Requires server 1.3.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
-  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-  - permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `work` scope or access to a queue in the request.
   - invalid_argument: An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
     example `failures[3].failure.worker`. Nothing was applied.
 */
@@ -942,14 +921,14 @@ func (c *Client) FailJobsWith(ctx context.Context, request FailJobsRequest) (*Jo
 GetAttestation: Get the attestation of a job.
 
 Returns the attestation of the accepted completion, byte for byte, with its original media type. Its SHA-256 is the job's
-`attestation_digest`. An attestation can have a longer or shorter retention period than its job (since 1.7.0).
+`attestation_digest`. An attestation can have a longer or shorter retention period than its job.
 
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
-  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-  - permission_denied: The credential lacks the `read` scope (since 1.4.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope.
   - invalid_argument: The `job_id` in the path is malformed.
   - not_found: The job does not exist or has no attestation, or retention has deleted the attestation.
 */
@@ -962,7 +941,7 @@ func (c *Client) GetAttestation(ctx context.Context, jobId string) ([]byte, erro
 
 // GetJobQuery holds the parameters of GetJob; nil fields are not sent.
 type GetJobQuery struct {
-	// Seconds to wait for the job to finish, 0 to 60. Defaults to 0, which does not wait. Ignored by servers before 1.7.0.
+	// Seconds to wait for the job to finish, 0 to 60. Defaults to 0, which does not wait.
 	WaitSeconds *int32 `json:"wait_seconds,omitempty"`
 }
 
@@ -976,11 +955,11 @@ jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _
 
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
-  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-  - permission_denied: The credential lacks the `read` scope (since 1.4.0).
-  - invalid_argument: The `job_id` in the path is malformed, or `wait_seconds` is out of range (since 1.7.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope.
+  - invalid_argument: The `job_id` in the path is malformed, or `wait_seconds` is out of range.
   - not_found: No job has this ID.
-  - resource_exhausted: 10,000 calls are already waiting for jobs (since 1.7.0).
+  - resource_exhausted: 10,000 calls are already waiting for jobs.
 */
 func (c *Client) GetJob(ctx context.Context, jobId string) (*Job, error) {
 	return c.GetJobWith(ctx, jobId, GetJobQuery{})
@@ -1002,7 +981,7 @@ HeartbeatJob: Extend the lease of a claim.
 Restarts the claim's lease from the moment the call is applied, and stores the job's progress. The holder can still extend an
 expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease
 expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the
-lease never extends past the attempt's deadline, and the claim ends there (since 1.9.0).
+lease never extends past the attempt's deadline, and the claim ends there.
 
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
@@ -1010,8 +989,8 @@ If the response is lost, the request is retried automatically.
 A [LostClaimError] means that the caller does not hold the job.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
-  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-  - permission_denied: The credential lacks the `work` scope (since 1.4.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `work` scope.
   - invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
   - not_found: The job does not exist, or the caller does not currently hold it. Stop working on the job.
   - failed_precondition: The server or the queue requires a `fencing_token`, and the call has none.
@@ -1034,11 +1013,10 @@ entry changes nothing and does not affect the others. If any entry is malformed,
 is rejected.
 
 If the response is lost, the request is retried automatically.
-Requires server 1.3.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
-  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-  - permission_denied: The credential lacks the `work` scope (since 1.4.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `work` scope.
   - invalid_argument: An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
     example `heartbeats[3].heartbeat.worker`. Nothing was applied.
 */
@@ -1067,7 +1045,6 @@ credential restricted to specific queues sees only the jobs in those queues.
 
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-Requires server 1.10.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -1106,12 +1083,11 @@ type ListDependentsQuery struct {
 /*
 ListDependents: List the jobs that depend on a job.
 
-Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A
+Returns one page of the jobs that name this job in `after`, newest first. A parent that has waited for this job is included. A
 credential restricted to specific queues sees only the dependents in those queues.
 
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-Requires server 1.9.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -1149,39 +1125,39 @@ type ListJobsQuery struct {
 	PageSize *int32 `json:"page_size,omitempty"`
 	// The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
 	PageToken *string `json:"page_token,omitempty"`
-	// Only jobs with all of these labels: a comma-separated list of up to 16, 1 to 2063 characters in total. See EnqueueJobRequest for the label format.  Ignored by servers before 1.7.0.
+	// Only jobs with all of these labels: a comma-separated list of up to 16, 1 to 2063 characters in total. See EnqueueJobRequest for the label format.
 	Labels *string `json:"labels,omitempty"`
-	// Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been requeued or cancelled do not match.  Ignored by servers before 1.7.0.
+	// Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been requeued or cancelled do not match.
 	Worker *string `json:"worker,omitempty"`
-	// Only jobs completed with this outcome, `passed` or `failed`. Ignored by servers before 1.7.0.
+	// Only jobs completed with this outcome, `passed` or `failed`.
 	Outcome *string `json:"outcome,omitempty"`
-	// Only jobs whose `last_error` has this reason, 1 to 256 characters. Ignored by servers before 1.7.0.
+	// Only jobs whose `last_error` has this reason, 1 to 256 characters.
 	ErrorReason *string `json:"error_reason,omitempty"`
-	// Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.  Ignored by servers before 1.7.0.
+	// Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.
 	Text *string `json:"text,omitempty"`
-	// Only jobs enqueued at this time or later. Ignored by servers before 1.7.0.
+	// Only jobs enqueued at this time or later.
 	CreatedAfter *time.Time `json:"created_after,omitempty"`
-	// Only jobs enqueued before this time. Ignored by servers before 1.7.0.
+	// Only jobs enqueued before this time.
 	CreatedBefore *time.Time `json:"created_before,omitempty"`
-	// Only jobs with this `name`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.  Ignored by servers before 1.10.0.
+	// Only jobs with this `name`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 	Name *string `json:"name,omitempty"`
-	// Only jobs with this `unique_key`, 1 to 256 characters.  Ignored by servers before 1.10.0.
+	// Only jobs with this `unique_key`, 1 to 256 characters.
 	UniqueKey *string `json:"unique_key,omitempty"`
-	// Only jobs with this `concurrency_key`, 1 to 256 characters.  Ignored by servers before 1.10.0.
+	// Only jobs with this `concurrency_key`, 1 to 256 characters.
 	ConcurrencyKey *string `json:"concurrency_key,omitempty"`
-	// Only jobs with this `sequence_key`, 1 to 256 characters.  Ignored by servers before 1.10.0.
+	// Only jobs with this `sequence_key`, 1 to 256 characters.
 	SequenceKey *string `json:"sequence_key,omitempty"`
-	// Only jobs whose `job_id` ends with this string, 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
+	// Only jobs whose `job_id` ends with this string, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 	IdSuffix *string `json:"id_suffix,omitempty"`
-	// Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
+	// Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 	ParentId *string `json:"parent_id,omitempty"`
-	// Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.  Ignored by servers before 1.10.0.
+	// Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 	NameContains *string `json:"name_contains,omitempty"`
-	// Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
+	// Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 	RerunOf *string `json:"rerun_of,omitempty"`
-	// If true, only copies that rerunJob made. If false, only other jobs. Ignored by servers before 1.10.0.
+	// If true, only copies that rerunJob made. If false, only other jobs.
 	IsRerun *bool `json:"is_rerun,omitempty"`
-	// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Ignored by servers before 1.10.0.
+	// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
 	Type *string `json:"type,omitempty"`
 }
 
@@ -1194,12 +1170,12 @@ restricted to specific queues must set `queue` to one of them.
 A job must match all filters. `queue` with `state`, `labels` and the time filters use indexes. So do `worker`, `outcome`,
 `error_reason` and a `text` of at least 3 characters, if the operator has enabled those indexes. Each page scans at most 10,000 jobs
 from the most selective index and applies the other filters to them, so a page can be short or empty and still have a
-`next_page_token`. For a credential restricted to specific queues, `text` is applied without an index (since 1.8.0).
+`next_page_token`. For a credential restricted to specific queues, `text` is applied without an index.
 
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
-  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-  - permission_denied: The credential lacks the `read` scope or access to a queue in the request (since 1.4.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope or access to a queue in the request.
   - invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
 */
 func (c *Client) ListJobs(ctx context.Context, query ListJobsQuery) (*ListJobsResponse, error) {
@@ -1225,7 +1201,7 @@ func (c *Client) ListJobsAll(ctx context.Context, query ListJobsQuery) iter.Seq2
 /*
 ReleaseJob: Release a claim without using an attempt.
 
-Requeues the job, for example when a worker shuts down. With `delay_seconds` (since 1.9.0), the call postpones the job. The attempt
+Requeues the job, for example when a worker shuts down. With `delay_seconds`, the call postpones the job. The attempt
 does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
 
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -1234,8 +1210,8 @@ If the response is lost, the request is not retried; read the current state to s
 A [LostClaimError] means that the caller does not hold the job.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
-  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-  - permission_denied: The credential lacks the `work` scope (since 1.4.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `work` scope.
   - invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
   - not_found: The job does not exist, or the caller does not currently hold it.
   - failed_precondition: The server or the queue requires a `fencing_token`, and the call has none.
@@ -1261,7 +1237,6 @@ behind the copy. Jobs that a user cancelled stay cancelled.
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
 If the response is lost, the request is not retried; read the current state to see whether it took effect.
-Requires server 1.9.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
 
@@ -1297,15 +1272,15 @@ If the response is lost, the request is not retried; read the current state to s
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
 
-  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing.
 
-  - permission_denied: The credential lacks the `operate` scope (since 1.4.0).
+  - permission_denied: The credential lacks the `operate` scope.
 
   - invalid_argument: The `job_id` in the path is malformed.
 
   - not_found: No job has this ID.
 
-  - failed_precondition: The job is not `dead` or `cancelled`. Since 1.5.0, also returned with `stale_base` if the job validates an integration whose paths
+  - failed_precondition: The job is not `dead` or `cancelled`. Also returned with `stale_base` if the job validates an integration whose paths
     have a conflicting change, made either between that integration and its `base`, or later from a `base` older than that
     integration. Integrate the change again.
 
@@ -1332,7 +1307,6 @@ the wait.
 status 200, while the lease is held.
 
 If the response is lost, the request is retried automatically.
-Requires server 1.5.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
 
@@ -1376,7 +1350,6 @@ ListLeases: List the leases of a repository, newest first.
 Returns one page of current and past leases, newest first. A page can have fewer than `page_size` leases if their paths are long.
 Follow `next_page_token` until it is absent; new leases do not shift the pages.
 
-Requires server 1.5.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -1412,7 +1385,6 @@ lease is returned unchanged.
 leaseId: The `lease_id` returned by acquireLease, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
 If the response is lost, the request is retried automatically.
-Requires server 1.5.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -1440,7 +1412,6 @@ acquire call.
 leaseId: The `lease_id` returned by acquireLease, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
 If the response is lost, the request is retried automatically.
-Requires server 1.5.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -1471,7 +1442,6 @@ and the end, with a gap between them.
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
 If the response is lost, the request is retried automatically.
-Requires server 1.9.0 or later.
 A [LostClaimError] means that the caller does not hold the job.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
@@ -1513,7 +1483,6 @@ With `Accept: text/plain`, the response is the stored bytes from `offset` to the
 
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-Requires server 1.9.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -1539,15 +1508,15 @@ func (c *Client) GetJobLogWith(ctx context.Context, jobId string, query GetJobLo
 /*
 GetQueue: Get a queue.
 
-Returns the queue, its job counts by state and the age of its oldest claimable job. Since 1.2.0 the response also lists the workers
+Returns the queue, its job counts by state and the age of its oldest claimable job. The response also lists the workers
 that made calls without a fencing token.
 
 queue: The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
-  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-  - permission_denied: The credential lacks the `read` scope or access to a queue in the request (since 1.4.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope or access to a queue in the request.
   - invalid_argument: The `queue` in the path is malformed.
   - not_found: The queue does not exist.
 */
@@ -1570,9 +1539,8 @@ type GetQueueHistoryQuery struct {
 GetQueueHistory: Get the recent throughput, backlog and job duration of queues.
 
 Returns statistics for the last hour, day or week, summed over all replicas. They are meant for charts: they can be 10 seconds old,
-and they omit the work of servers before 1.9.0 and the last 2 seconds of a server that stopped. Retention does not change them.
+and they omit the last 2 seconds of a server that stopped. Retention does not change them.
 
-Requires server 1.9.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -1607,8 +1575,8 @@ Returns one page of queues with their depths, sorted by name. A credential restr
 
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
-  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-  - permission_denied: The credential lacks the `read` scope (since 1.4.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope.
   - invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
 */
 func (c *Client) ListQueues(ctx context.Context, query ListQueuesQuery) (*ListQueuesResponse, error) {
@@ -1636,22 +1604,22 @@ UpdateQueue: Pause, resume or configure a queue.
 
 Atomically updates the specified settings and leaves the others unchanged. A paused queue accepts new jobs but allows no new claims;
 existing claims continue. Fencing and attestation requirements apply to all subsequent calls. Before you enable them, check
-`unfenced_calls` and `attestation_faults` (since 1.6.0) to see which workers would be rejected. Setting a requirement creates the
-queue if it does not exist (since 1.4.0).
+`unfenced_calls` and `attestation_faults` to see which workers would be rejected. Setting a requirement creates the
+queue if it does not exist.
 
 A call that pauses the queue or sets a limit waits for in-flight claim requests, so that `depth` includes their jobs. It waits at
-most 3 seconds, and a claim request that takes longer may still receive jobs (since 1.8.0).
+most 3 seconds, and a claim request that takes longer may still receive jobs.
 
 queue: The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 
 If the response is lost, the request is retried automatically.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
-  - unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-  - permission_denied: The credential lacks the `operate` scope or access to a queue in the request (since 1.4.0).
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `operate` scope or access to a queue in the request.
   - invalid_argument: A field is malformed; `errors` identifies the field.
   - not_found: The queue does not exist, and the request is empty or sets only `paused`.
-  - failed_precondition: The queue would have a `rate_limit_per_key` without being `fair`, or the index for `fair` cannot be built (since 1.10.0).
+  - failed_precondition: The queue would have a `rate_limit_per_key` without being `fair`, or the index for `fair` cannot be built.
 */
 func (c *Client) UpdateQueue(ctx context.Context, queue string, request UpdateQueueRequest) (*Queue, error) {
 	return call[Queue](ctx, c.transport, operation{
@@ -1670,11 +1638,10 @@ Returns the most recently finished matching job for each query, and nothing for 
 A job matches if it is in the queue, has the outcome `passed`, finished within `max_age_seconds` by the database clock, and still
 has its attestation. Its statement must have the `input_digest` and the result `PASSED`, name the sandbox `bubblewrap` or
 `container`, and list only artifacts that are stored. The server must have verified the signature, with a key that has not been
-revoked since. A signed failure with the same queue and `input_digest` ends the reuse of all earlier jobs. A job that a server
-before 1.10.0 completed never matches.
+revoked since. A signed failure with the same queue and `input_digest` ends the reuse of all earlier jobs. A job that was
+completed without a record for reuse never matches.
 
 If the response is lost, the request is retried automatically.
-Requires server 1.10.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -1698,7 +1665,6 @@ Returns the schedule and its next run times.
 
 schedule: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 
-Requires server 1.7.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -1726,7 +1692,6 @@ ListSchedules: List schedules by name.
 
 Returns one page of schedules, sorted by name. A credential restricted to specific queues sees only the schedules of those queues.
 
-Requires server 1.7.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -1761,7 +1726,6 @@ Deletes the schedule and returns its last state. Jobs that were already enqueued
 schedule: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 
 If the response is lost, the request is not retried; read the current state to see whether it took effect.
-Requires server 1.7.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -1785,7 +1749,6 @@ Enqueues the schedule's job immediately in the caller's name, even if the schedu
 schedule: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 
 If the response is lost, the request is not retried; read the current state to see whether it took effect.
-Requires server 1.9.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -1807,12 +1770,11 @@ UpdateSchedule: Create or update a cron schedule.
 Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from
 the `job` template, however many servers share the database. The job's `run_at` is the scheduled time. If the template has a
 `unique_key`, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the
-update changes `job` and the new times do not include that run (since 1.8.0).
+update changes `job` and the new times do not include that run.
 
 schedule: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 
 If the response is lost, the request is retried automatically.
-Requires server 1.7.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -1838,7 +1800,6 @@ like a heartbeat. The holder needs no access to the queues of the children. An e
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
 If the response is lost, the request is retried automatically.
-Requires server 1.10.0 or later.
 A [LostClaimError] means that the caller does not hold the job.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
@@ -1848,7 +1809,7 @@ or one of these:
   - permission_denied: The credential lacks the `work` scope.
 
   - invalid_argument: A field is missing, malformed or out of range, or the page token was not issued by this operation. Also returned with the reason
-    `removed` if a child has been deleted, for example by the retention of a server before 1.10.0.
+    `removed` if a child has been deleted.
 
   - not_found: The job does not exist, or the caller does not currently hold it.
 */
@@ -1877,7 +1838,6 @@ Returns one page of a job's steps, in the order in which they were first saved.
 
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
-Requires server 1.10.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -1918,7 +1878,6 @@ the value. A job can have 1,000 steps, 1 MiB of values and 25,000 children.
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
 If the response is lost, the request is retried automatically.
-Requires server 1.10.0 or later.
 A [LostClaimError] means that the caller does not hold the job.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
@@ -1950,7 +1909,6 @@ Returns the webhook with its delivery position and last delivery error.
 
 webhook: The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 
-Requires server 1.7.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -1979,7 +1937,6 @@ ListWebhooks: List webhooks by name.
 Returns one page of webhooks. A credential restricted to specific queues sees only the webhooks of those queues. A webhook URL can
 be a secret, so the `read` scope is not sufficient.
 
-Requires server 1.7.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -2014,7 +1971,6 @@ Deletes the webhook and returns its last state. A delivery that is in flight may
 webhook: The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 
 If the response is lost, the request is not retried; read the current state to see whether it took effect.
-Requires server 1.7.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -2043,7 +1999,6 @@ the webhook. Redirects are not followed. Any call to this operation cancels the 
 webhook: The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
 
 If the response is lost, the request is retried automatically.
-Requires server 1.7.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.
@@ -2075,7 +2030,6 @@ ListWorkers: List recently seen workers.
 Returns one page of the workers that have contacted any replica in the last 10 minutes or that hold a claim, sorted by holder name.
 Idle workers are included. A credential restricted to specific queues sees only the workers of those queues.
 
-Requires server 1.9.0 or later.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
   - unauthenticated: The credential is invalid, or a required credential is missing.

@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.agwp</groupId>
   <artifactId>agwp-kotlin</artifactId>
-  <version>1.11.0-SNAPSHOT</version>
+  <version>2.0.0-SNAPSHOT</version>
   <name>AGWP for Kotlin</name>
   <description>A client and a worker for AGWP, which gives jobs to workers under leases with fencing tokens.</description>
   <url>https://agwp.dev</url>

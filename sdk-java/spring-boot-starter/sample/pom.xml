@@ -16,7 +16,7 @@
     <dependency>
       <groupId>dev.agwp</groupId>
       <artifactId>agwp-spring-boot-starter</artifactId>
-      <version>1.11.0-SNAPSHOT</version>
+      <version>2.0.0-SNAPSHOT</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

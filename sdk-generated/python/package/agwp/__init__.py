@@ -51,7 +51,7 @@ if TYPE_CHECKING:
     from agwp._worker.steps import WaitingForChildren as WaitingForChildren
     from agwp._worker.threaded import Worker as Worker, WorkerListener as WorkerListener
 
-__version__: str = "1.11.0.dev0"
+__version__: str = "2.0.0.dev0"
 """The version of this SDK, in PEP 440 form."""
 
 # What is not here is a message. A name is imported when it is first used: a program that reports an error need not wait for a worker.

@@ -20,7 +20,6 @@ impl Client {
 allowed. Without authentication, the caller is `local` and has every permission.
 "##]
     ///
-    /// Requires server 1.10.0 or later.
     ///
     /// # Errors
     ///
@@ -48,7 +47,6 @@ By default, an attempt can store 256 MiB in 1,000 files. The first upload of an 
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     ///
     /// If the response is lost, the request is retried automatically.
-    /// Requires server 1.10.0 or later.
     ///
     /// # Errors
     ///
@@ -74,7 +72,6 @@ By default, an attempt can store 256 MiB in 1,000 files. The first upload of an 
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     ///
     /// If the response is lost, the request is retried automatically.
-    /// Requires server 1.10.0 or later.
     ///
     /// # Errors
     ///
@@ -105,7 +102,6 @@ compare the SHA-256 of the bytes with the artifact's `digest`.
     ///
     /// `name`: The artifact's name, 1 to 512 characters.
     ///
-    /// Requires server 1.10.0 or later.
     ///
     /// # Errors
     ///
@@ -130,7 +126,6 @@ producer had that access.
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     ///
     /// If the response is lost, the request is retried automatically.
-    /// Requires server 1.10.0 or later.
     ///
     /// # Errors
     ///
@@ -157,7 +152,6 @@ producer had that access.
     ///
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     ///
-    /// Requires server 1.10.0 or later.
     ///
     /// # Errors
     ///
@@ -178,7 +172,6 @@ producer had that access.
 response includes a signed checkpoint. A checkpoint stored elsewhere lets you prove that the log was later truncated or rewritten.
 "##]
     ///
-    /// Requires server 1.4.0 or later.
     ///
     /// # Errors
     ///
@@ -196,7 +189,7 @@ response includes a signed checkpoint. A checkpoint stored elsewhere lets you pr
     ///
     #[doc = r##"Returns the sealed events that follow `after`, ordered by `seq`. An event is sealed once it is part of the hash chain. `seq` has no
 gaps and events never change, so resume from the last `seq` that you received. An empty list means that no later event is sealed
-yet. Every accepted change and every rejected completion is sealed within 5 seconds. Since 1.7.0 an operator can truncate the log,
+yet. Every accepted change and every rejected completion is sealed within 5 seconds. An operator can truncate the log,
 and the response then starts at the oldest retained event. If its `seq` is higher than you expected, ask the operator for the
 archive.
 
@@ -205,7 +198,6 @@ a 1 byte, the previous `chain_hash` (32 zero bytes for the first event), `seq` a
 fields are decoded from `preimage`.
 "##]
     ///
-    /// Requires server 1.4.0 or later.
     ///
     /// # Errors
     ///
@@ -234,7 +226,6 @@ reconnect to continue. Always set `after` for an EventSource. Some implementatio
 first event and would miss events while disconnected.
 "##]
     ///
-    /// Requires server 1.7.0 or later.
     ///
     /// # Errors
     ///
@@ -261,7 +252,6 @@ The call is idempotent. Another call with the same ID and commit replaces the ch
 "##]
     ///
     /// If the response is lost, the request is retried automatically.
-    /// Requires server 1.10.0 or later.
     ///
     /// # Errors
     ///
@@ -280,12 +270,11 @@ The call is idempotent. Another call with the same ID and commit replaces the ch
     /// Get a gate and its decision.
     ///
     #[doc = r##"Returns the state of each check, and the decision that `agwp gate` makes from the same jobs. If jobs have the labels of `agwp gate`
-but no gate was created, as with a command before 1.10.0, the oldest job of each name defines a check.
+but no gate was created, the oldest job of each name defines a check.
 "##]
     ///
     /// `gate_id`: The ID of the gate, 32 lower-case hex digits.
     ///
-    /// Requires server 1.10.0 or later.
     ///
     /// # Errors
     ///
@@ -306,7 +295,6 @@ but no gate was created, as with a command before 1.10.0, the oldest job of each
 queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
 "##]
     ///
-    /// Requires server 1.10.0 or later.
     ///
     /// # Errors
     ///
@@ -326,7 +314,6 @@ queues. A page can be short or empty even if more gates follow, so continue unti
     ///
     /// `integration_id`: The `integration_id` returned by integrate, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     ///
-    /// Requires server 1.5.0 or later.
     ///
     /// # Errors
     ///
@@ -358,7 +345,6 @@ returns the original integration with status 200, even if the leases have ended 
 "##]
     ///
     /// If the response is lost, the request is retried automatically.
-    /// Requires server 1.5.0 or later.
     ///
     /// # Errors
     ///
@@ -388,7 +374,6 @@ returns the original integration with status 200, even if the leases have ended 
     ///
     /// `repo`: Only integrations in this repository, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repository has none.
     ///
-    /// Requires server 1.5.0 or later.
     ///
     /// # Errors
     ///
@@ -415,7 +400,6 @@ Unlike other operations, changeJobs rejects unknown JSON fields, because an igno
 "##]
     ///
     /// If the response is lost, the request is retried only if it sets `request_id`.
-    /// Requires server 1.7.0 or later.
     ///
     /// # Errors
     ///
@@ -437,7 +421,6 @@ Unlike other operations, changeJobs rejects unknown JSON fields, because an igno
     ///
     /// `job_change_id`: The `job_change_id` returned by changeJobs, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     ///
-    /// Requires server 1.7.0 or later.
     ///
     /// # Errors
     ///
@@ -460,7 +443,6 @@ Unlike other operations, changeJobs rejects unknown JSON fields, because an igno
     /// `job_change_id`: The `job_change_id` returned by changeJobs, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     ///
     /// If the response is lost, the request is retried automatically.
-    /// Requires server 1.7.0 or later.
     ///
     /// # Errors
     ///
@@ -490,8 +472,8 @@ cancelling a cancelled job returns the job unchanged.
     /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
     /// or one of these:
     ///
-    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0)."##]
-    #[doc = r##"- `permission_denied`: The credential lacks the `operate` scope (since 1.4.0)."##]
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `operate` scope."##]
     #[doc = r##"- `invalid_argument`: The `job_id` in the path is malformed."##]
     #[doc = r##"- `not_found`: No job has this ID."##]
     #[doc = r##"- `failed_precondition`: The job is already `succeeded` or `dead`."##]
@@ -512,7 +494,7 @@ With `wait_seconds`, the call long-polls for a job and returns an empty list if 
 `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same jobs, unchanged, while they are
 still held.
 
-`fencing_enforced` in the response distinguishes a server that checks fencing tokens from an older server that ignores them.
+`fencing_enforced` in the response declares that the server checks fencing tokens.
 "##]
     ///
     /// If the response is lost, the request is retried automatically.
@@ -522,8 +504,8 @@ still held.
     /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
     /// or one of these:
     ///
-    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0)."##]
-    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0)."##]
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope or access to a queue in the request."##]
     #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field."##]
     pub fn claim_job(&self, request: ClaimJobRequest) -> ClaimJob {
         ClaimJob(Call::new(self, Method::POST, "/v1/jobs/claim", &[]).repeat(Repeat::Always).long_poll("wait_seconds").body(request))
@@ -532,11 +514,11 @@ still held.
     /// Complete a job with an outcome.
     ///
     #[doc = r##"Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The
-attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation (since
-1.4.0), the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other
-queues accept any attestation (before 1.4.0 and since 1.6.0) and report invalid ones in `attestation_faults`.
+attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation,
+the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other
+queues accept any attestation and report invalid ones in `attestation_faults`.
 
-`fencing_token` makes the call idempotent (since 1.1.0). Retrying an accepted completion with the same worker, token, outcome and
+`fencing_token` makes the call idempotent. Retrying an accepted completion with the same worker, token, outcome and
 attestation returns the stored job and changes nothing.
 "##]
     ///
@@ -550,8 +532,8 @@ attestation returns the stored job and changes nothing.
     /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
     /// or one of these:
     ///
-    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0)."##]
-    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0)."##]
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope or access to a queue in the request."##]
     #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field."##]
     #[doc = r##"- `not_found`: No job has this ID."##]
     #[doc = r##"- `failed_precondition`: The caller does not currently hold the job, the job has finished, a `fencing_token` that the server or the queue requires is
@@ -576,15 +558,14 @@ another job or principal. A completion with a `fencing_token` is idempotent.
 "##]
     ///
     /// If the response is lost, the request is retried only if it sets `completions.completion.fencing_token`.
-    /// Requires server 1.3.0 or later.
     ///
     /// # Errors
     ///
     /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
     /// or one of these:
     ///
-    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0)."##]
-    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0)."##]
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope or access to a queue in the request."##]
     #[doc = r##"- `invalid_argument`: An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
     example `completions[3].completion.outcome`. Nothing was applied.
     "##]
@@ -602,7 +583,6 @@ jobs have more than 10,000 distinct labels. Follow `next_page_token` and sum the
 state in one call, use getQueue.
 "##]
     ///
-    /// Requires server 1.7.0 or later.
     ///
     /// # Errors
     ///
@@ -620,7 +600,7 @@ state in one call, use getQueue.
     ///
     #[doc = r##"Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.
 
-`request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if
+`request_id` makes the call idempotent for 24 hours. `unique_key` deduplicates only while a job is unfinished: if
 such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status
 200 and store no job.
 "##]
@@ -632,14 +612,14 @@ such a job has the same queue and key, the call returns it, regardless of the ot
     /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
     /// or one of these:
     ///
-    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0)."##]
-    #[doc = r##"- `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0)."##]
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request."##]
     #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field."##]
     #[doc = r##"- `payload_too_large`: The payload exceeds 256 KiB, or the body exceeds 4 MiB."##]
     #[doc = r##"- `already_exists`: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
-    unfinished job of another `type` has the `unique_key` (since 1.10.0).
+    unfinished job of another `type` has the `unique_key`.
     "##]
-    #[doc = r##"- `failed_precondition`: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others (since 1.10.0).
+    #[doc = r##"- `failed_precondition`: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others.
     "##]
     pub fn enqueue_job(&self, request: EnqueueJobRequest) -> EnqueueJob {
         EnqueueJob(Call::new(self, Method::POST, "/v1/jobs", &[]).repeat(Repeat::With("unique_key")).body(request))
@@ -649,8 +629,8 @@ such a job has the same queue and key, the call returns it, regardless of the ot
     ///
     #[doc = r##"Stores all of the jobs in one transaction, or none. Returns one job per entry, in request order. `unique_key` works as in enqueueJob
 and also deduplicates within the batch. Use `name` and `after` to define a dependency graph. The jobs can be in any order, with at
-most 10,000 `after` entries in total (since 1.7.0). Jobs with one `sequence_key` join their sequence in request order. To make the
-call idempotent, give every job a `request_id` (since 1.10.0).
+most 10,000 `after` entries in total. Jobs with one `sequence_key` join their sequence in request order. To make the
+call idempotent, give every job a `request_id`.
 "##]
     ///
     /// If the response is lost, the request is retried only if it sets `jobs.unique_key` or `jobs.request_id`.
@@ -660,14 +640,14 @@ call idempotent, give every job a `request_id` (since 1.10.0).
     /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
     /// or one of these:
     ///
-    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0)."##]
-    #[doc = r##"- `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0)."##]
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request."##]
     #[doc = r##"- `invalid_argument`: A job has a malformed field; `errors` identifies it, for example `jobs[3].queue`. Nothing was stored."##]
     #[doc = r##"- `payload_too_large`: A payload exceeds 256 KiB, or the body exceeds 4 MiB. Nothing was stored."##]
     #[doc = r##"- `already_exists`: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
-    unfinished job of another `type` has the `unique_key` (since 1.10.0).
+    unfinished job of another `type` has the `unique_key`.
     "##]
-    #[doc = r##"- `failed_precondition`: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others (since 1.10.0).
+    #[doc = r##"- `failed_precondition`: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others.
     "##]
     pub fn enqueue_jobs(&self, request: EnqueueJobsRequest) -> EnqueueJobs {
         EnqueueJobs(Call::new(self, Method::POST, "/v1/jobs/batch", &[]).repeat(Repeat::With("jobs.unique_key")).body(request))
@@ -689,8 +669,8 @@ backoff with jitter if that field is omitted. The job becomes `dead` if `termina
     /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
     /// or one of these:
     ///
-    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0)."##]
-    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0)."##]
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope or access to a queue in the request."##]
     #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field."##]
     #[doc = r##"- `not_found`: The job does not exist, or the caller does not currently hold it."##]
     #[doc = r##"- `failed_precondition`: The server or the queue requires a `fencing_token`, and the call has none."##]
@@ -706,15 +686,14 @@ rejected.
 "##]
     ///
     /// If the response is lost, the request is not retried; read the current state to see whether it took effect.
-    /// Requires server 1.3.0 or later.
     ///
     /// # Errors
     ///
     /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
     /// or one of these:
     ///
-    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0)."##]
-    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0)."##]
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope or access to a queue in the request."##]
     #[doc = r##"- `invalid_argument`: An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
     example `failures[3].failure.worker`. Nothing was applied.
     "##]
@@ -725,7 +704,7 @@ rejected.
     /// Get the attestation of a job.
     ///
     #[doc = r##"Returns the attestation of the accepted completion, byte for byte, with its original media type. Its SHA-256 is the job's
-`attestation_digest`. An attestation can have a longer or shorter retention period than its job (since 1.7.0).
+`attestation_digest`. An attestation can have a longer or shorter retention period than its job.
 "##]
     ///
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -736,8 +715,8 @@ rejected.
     /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
     /// or one of these:
     ///
-    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0)."##]
-    #[doc = r##"- `permission_denied`: The credential lacks the `read` scope (since 1.4.0)."##]
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `read` scope."##]
     #[doc = r##"- `invalid_argument`: The `job_id` in the path is malformed."##]
     #[doc = r##"- `not_found`: The job does not exist or has no attestation, or retention has deleted the attestation."##]
     pub fn get_attestation(&self, job_id: impl AsRef<str>) -> GetAttestation {
@@ -758,11 +737,11 @@ case. Set the client timeout higher than `wait_seconds`.
     /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
     /// or one of these:
     ///
-    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0)."##]
-    #[doc = r##"- `permission_denied`: The credential lacks the `read` scope (since 1.4.0)."##]
-    #[doc = r##"- `invalid_argument`: The `job_id` in the path is malformed, or `wait_seconds` is out of range (since 1.7.0)."##]
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `read` scope."##]
+    #[doc = r##"- `invalid_argument`: The `job_id` in the path is malformed, or `wait_seconds` is out of range."##]
     #[doc = r##"- `not_found`: No job has this ID."##]
-    #[doc = r##"- `resource_exhausted`: 10,000 calls are already waiting for jobs (since 1.7.0)."##]
+    #[doc = r##"- `resource_exhausted`: 10,000 calls are already waiting for jobs."##]
     pub fn get_job(&self, job_id: impl AsRef<str>) -> GetJob {
         GetJob(Call::new(self, Method::GET, "/v1/jobs/{job_id}", &[job_id.as_ref()]).long_poll("wait_seconds"))
     }
@@ -772,7 +751,7 @@ case. Set the client timeout higher than `wait_seconds`.
     #[doc = r##"Restarts the claim's lease from the moment the call is applied, and stores the job's progress. The holder can still extend an
 expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease
 expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the
-lease never extends past the attempt's deadline, and the claim ends there (since 1.9.0).
+lease never extends past the attempt's deadline, and the claim ends there.
 "##]
     ///
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -785,8 +764,8 @@ lease never extends past the attempt's deadline, and the claim ends there (since
     /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
     /// or one of these:
     ///
-    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0)."##]
-    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope (since 1.4.0)."##]
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope."##]
     #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field."##]
     #[doc = r##"- `not_found`: The job does not exist, or the caller does not currently hold it. Stop working on the job."##]
     #[doc = r##"- `failed_precondition`: The server or the queue requires a `fencing_token`, and the call has none."##]
@@ -804,15 +783,14 @@ is rejected.
 "##]
     ///
     /// If the response is lost, the request is retried automatically.
-    /// Requires server 1.3.0 or later.
     ///
     /// # Errors
     ///
     /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
     /// or one of these:
     ///
-    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0)."##]
-    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope (since 1.4.0)."##]
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope."##]
     #[doc = r##"- `invalid_argument`: An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
     example `heartbeats[3].heartbeat.worker`. Nothing was applied.
     "##]
@@ -828,7 +806,6 @@ credential restricted to specific queues sees only the jobs in those queues.
     ///
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     ///
-    /// Requires server 1.10.0 or later.
     ///
     /// # Errors
     ///
@@ -845,13 +822,12 @@ credential restricted to specific queues sees only the jobs in those queues.
 
     /// List the jobs that depend on a job.
     ///
-    #[doc = r##"Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A
+    #[doc = r##"Returns one page of the jobs that name this job in `after`, newest first. A parent that has waited for this job is included. A
 credential restricted to specific queues sees only the dependents in those queues.
 "##]
     ///
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     ///
-    /// Requires server 1.9.0 or later.
     ///
     /// # Errors
     ///
@@ -874,7 +850,7 @@ restricted to specific queues must set `queue` to one of them.
 A job must match all filters. `queue` with `state`, `labels` and the time filters use indexes. So do `worker`, `outcome`,
 `error_reason` and a `text` of at least 3 characters, if the operator has enabled those indexes. Each page scans at most 10,000 jobs
 from the most selective index and applies the other filters to them, so a page can be short or empty and still have a
-`next_page_token`. For a credential restricted to specific queues, `text` is applied without an index (since 1.8.0).
+`next_page_token`. For a credential restricted to specific queues, `text` is applied without an index.
 "##]
     ///
     ///
@@ -883,8 +859,8 @@ from the most selective index and applies the other filters to them, so a page c
     /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
     /// or one of these:
     ///
-    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0)."##]
-    #[doc = r##"- `permission_denied`: The credential lacks the `read` scope or access to a queue in the request (since 1.4.0)."##]
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `read` scope or access to a queue in the request."##]
     #[doc = r##"- `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation."##]
     pub fn list_jobs(&self) -> ListJobs {
         ListJobs(Call::new(self, Method::GET, "/v1/jobs", &[]))
@@ -892,7 +868,7 @@ from the most selective index and applies the other filters to them, so a page c
 
     /// Release a claim without using an attempt.
     ///
-    #[doc = r##"Requeues the job, for example when a worker shuts down. With `delay_seconds` (since 1.9.0), the call postpones the job. The attempt
+    #[doc = r##"Requeues the job, for example when a worker shuts down. With `delay_seconds`, the call postpones the job. The attempt
 does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
 "##]
     ///
@@ -906,8 +882,8 @@ does not count against `max_attempts`. `attempts` keeps its value, because it ne
     /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
     /// or one of these:
     ///
-    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0)."##]
-    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope (since 1.4.0)."##]
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope."##]
     #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field."##]
     #[doc = r##"- `not_found`: The job does not exist, or the caller does not currently hold it."##]
     #[doc = r##"- `failed_precondition`: The server or the queue requires a `fencing_token`, and the call has none."##]
@@ -927,7 +903,6 @@ behind the copy. Jobs that a user cancelled stay cancelled.
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     ///
     /// If the response is lost, the request is not retried; read the current state to see whether it took effect.
-    /// Requires server 1.9.0 or later.
     ///
     /// # Errors
     ///
@@ -961,11 +936,11 @@ behind the copy. Jobs that a user cancelled stay cancelled.
     /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
     /// or one of these:
     ///
-    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0)."##]
-    #[doc = r##"- `permission_denied`: The credential lacks the `operate` scope (since 1.4.0)."##]
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `operate` scope."##]
     #[doc = r##"- `invalid_argument`: The `job_id` in the path is malformed."##]
     #[doc = r##"- `not_found`: No job has this ID."##]
-    #[doc = r##"- `failed_precondition`: The job is not `dead` or `cancelled`. Since 1.5.0, also returned with `stale_base` if the job validates an integration whose paths
+    #[doc = r##"- `failed_precondition`: The job is not `dead` or `cancelled`. Also returned with `stale_base` if the job validates an integration whose paths
     have a conflicting change, made either between that integration and its `base`, or later from a `base` older than that
     integration. Integrate the change again.
     "##]
@@ -988,7 +963,6 @@ status 200, while the lease is held.
 "##]
     ///
     /// If the response is lost, the request is retried automatically.
-    /// Requires server 1.5.0 or later.
     ///
     /// # Errors
     ///
@@ -1017,7 +991,6 @@ Follow `next_page_token` until it is absent; new leases do not shift the pages.
     ///
     /// `repo`: Only leases in this repository, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repository has none.
     ///
-    /// Requires server 1.5.0 or later.
     ///
     /// # Errors
     ///
@@ -1040,7 +1013,6 @@ lease is returned unchanged.
     /// `lease_id`: The `lease_id` returned by acquireLease, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     ///
     /// If the response is lost, the request is retried automatically.
-    /// Requires server 1.5.0 or later.
     ///
     /// # Errors
     ///
@@ -1066,7 +1038,6 @@ acquire call.
     /// `lease_id`: The `lease_id` returned by acquireLease, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     ///
     /// If the response is lost, the request is retried automatically.
-    /// Requires server 1.5.0 or later.
     ///
     /// # Errors
     ///
@@ -1095,7 +1066,6 @@ and the end, with a gap between them.
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     ///
     /// If the response is lost, the request is retried automatically.
-    /// Requires server 1.9.0 or later.
     ///
     /// # Errors
     ///
@@ -1124,7 +1094,6 @@ With `Accept: text/plain`, the response is the stored bytes from `offset` to the
     ///
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     ///
-    /// Requires server 1.9.0 or later.
     ///
     /// # Errors
     ///
@@ -1142,7 +1111,7 @@ With `Accept: text/plain`, the response is the stored bytes from `offset` to the
 
     /// Get a queue.
     ///
-    #[doc = r##"Returns the queue, its job counts by state and the age of its oldest claimable job. Since 1.2.0 the response also lists the workers
+    #[doc = r##"Returns the queue, its job counts by state and the age of its oldest claimable job. The response also lists the workers
 that made calls without a fencing token.
 "##]
     ///
@@ -1154,8 +1123,8 @@ that made calls without a fencing token.
     /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
     /// or one of these:
     ///
-    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0)."##]
-    #[doc = r##"- `permission_denied`: The credential lacks the `read` scope or access to a queue in the request (since 1.4.0)."##]
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `read` scope or access to a queue in the request."##]
     #[doc = r##"- `invalid_argument`: The `queue` in the path is malformed."##]
     #[doc = r##"- `not_found`: The queue does not exist."##]
     pub fn get_queue(&self, queue: impl AsRef<str>) -> GetQueue {
@@ -1165,12 +1134,11 @@ that made calls without a fencing token.
     /// Get the recent throughput, backlog and job duration of queues.
     ///
     #[doc = r##"Returns statistics for the last hour, day or week, summed over all replicas. They are meant for charts: they can be 10 seconds old,
-and they omit the work of servers before 1.9.0 and the last 2 seconds of a server that stopped. Retention does not change them.
+and they omit the last 2 seconds of a server that stopped. Retention does not change them.
 "##]
     ///
     /// `queues`: A comma-separated list of up to 32 queue names, 1 to 4127 characters in total. An unknown queue has no statistics.
     ///
-    /// Requires server 1.9.0 or later.
     ///
     /// # Errors
     ///
@@ -1195,8 +1163,8 @@ and they omit the work of servers before 1.9.0 and the last 2 seconds of a serve
     /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
     /// or one of these:
     ///
-    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0)."##]
-    #[doc = r##"- `permission_denied`: The credential lacks the `read` scope (since 1.4.0)."##]
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `read` scope."##]
     #[doc = r##"- `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation."##]
     pub fn list_queues(&self) -> ListQueues {
         ListQueues(Call::new(self, Method::GET, "/v1/queues", &[]))
@@ -1206,11 +1174,11 @@ and they omit the work of servers before 1.9.0 and the last 2 seconds of a serve
     ///
     #[doc = r##"Atomically updates the specified settings and leaves the others unchanged. A paused queue accepts new jobs but allows no new claims;
 existing claims continue. Fencing and attestation requirements apply to all subsequent calls. Before you enable them, check
-`unfenced_calls` and `attestation_faults` (since 1.6.0) to see which workers would be rejected. Setting a requirement creates the
-queue if it does not exist (since 1.4.0).
+`unfenced_calls` and `attestation_faults` to see which workers would be rejected. Setting a requirement creates the
+queue if it does not exist.
 
 A call that pauses the queue or sets a limit waits for in-flight claim requests, so that `depth` includes their jobs. It waits at
-most 3 seconds, and a claim request that takes longer may still receive jobs (since 1.8.0).
+most 3 seconds, and a claim request that takes longer may still receive jobs.
 "##]
     ///
     /// `queue`: The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
@@ -1222,11 +1190,11 @@ most 3 seconds, and a claim request that takes longer may still receive jobs (si
     /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
     /// or one of these:
     ///
-    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0)."##]
-    #[doc = r##"- `permission_denied`: The credential lacks the `operate` scope or access to a queue in the request (since 1.4.0)."##]
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `operate` scope or access to a queue in the request."##]
     #[doc = r##"- `invalid_argument`: A field is malformed; `errors` identifies the field."##]
     #[doc = r##"- `not_found`: The queue does not exist, and the request is empty or sets only `paused`."##]
-    #[doc = r##"- `failed_precondition`: The queue would have a `rate_limit_per_key` without being `fair`, or the index for `fair` cannot be built (since 1.10.0)."##]
+    #[doc = r##"- `failed_precondition`: The queue would have a `rate_limit_per_key` without being `fair`, or the index for `fair` cannot be built."##]
     pub fn update_queue(&self, queue: impl AsRef<str>, request: UpdateQueueRequest) -> UpdateQueue {
         UpdateQueue(Call::new(self, Method::PATCH, "/v1/queues/{queue}", &[queue.as_ref()]).repeat(Repeat::Always).body(request))
     }
@@ -1238,12 +1206,11 @@ most 3 seconds, and a claim request that takes longer may still receive jobs (si
 A job matches if it is in the queue, has the outcome `passed`, finished within `max_age_seconds` by the database clock, and still
 has its attestation. Its statement must have the `input_digest` and the result `PASSED`, name the sandbox `bubblewrap` or
 `container`, and list only artifacts that are stored. The server must have verified the signature, with a key that has not been
-revoked since. A signed failure with the same queue and `input_digest` ends the reuse of all earlier jobs. A job that a server
-before 1.10.0 completed never matches.
+revoked since. A signed failure with the same queue and `input_digest` ends the reuse of all earlier jobs. A job that was
+completed without a record for reuse never matches.
 "##]
     ///
     /// If the response is lost, the request is retried automatically.
-    /// Requires server 1.10.0 or later.
     ///
     /// # Errors
     ///
@@ -1264,7 +1231,6 @@ before 1.10.0 completed never matches.
     ///
     /// `schedule`: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
     ///
-    /// Requires server 1.7.0 or later.
     ///
     /// # Errors
     ///
@@ -1283,7 +1249,6 @@ before 1.10.0 completed never matches.
     ///
     #[doc = r##"Returns one page of schedules, sorted by name. A credential restricted to specific queues sees only the schedules of those queues."##]
     ///
-    /// Requires server 1.7.0 or later.
     ///
     /// # Errors
     ///
@@ -1304,7 +1269,6 @@ before 1.10.0 completed never matches.
     /// `schedule`: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
     ///
     /// If the response is lost, the request is not retried; read the current state to see whether it took effect.
-    /// Requires server 1.7.0 or later.
     ///
     /// # Errors
     ///
@@ -1328,7 +1292,6 @@ before 1.10.0 completed never matches.
     /// `schedule`: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
     ///
     /// If the response is lost, the request is not retried; read the current state to see whether it took effect.
-    /// Requires server 1.9.0 or later.
     ///
     /// # Errors
     ///
@@ -1349,13 +1312,12 @@ before 1.10.0 completed never matches.
     #[doc = r##"Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from
 the `job` template, however many servers share the database. The job's `run_at` is the scheduled time. If the template has a
 `unique_key`, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the
-update changes `job` and the new times do not include that run (since 1.8.0).
+update changes `job` and the new times do not include that run.
 "##]
     ///
     /// `schedule`: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
     ///
     /// If the response is lost, the request is retried automatically.
-    /// Requires server 1.7.0 or later.
     ///
     /// # Errors
     ///
@@ -1379,7 +1341,6 @@ like a heartbeat. The holder needs no access to the queues of the children. An e
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     ///
     /// If the response is lost, the request is retried automatically.
-    /// Requires server 1.10.0 or later.
     ///
     /// # Errors
     ///
@@ -1390,7 +1351,7 @@ like a heartbeat. The holder needs no access to the queues of the children. An e
     #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
     #[doc = r##"- `permission_denied`: The credential lacks the `work` scope."##]
     #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range, or the page token was not issued by this operation. Also returned with the reason
-    `removed` if a child has been deleted, for example by the retention of a server before 1.10.0.
+    `removed` if a child has been deleted.
     "##]
     #[doc = r##"- `not_found`: The job does not exist, or the caller does not currently hold it."##]
     pub fn find_step(&self, job_id: impl AsRef<str>, request: FindStepRequest) -> FindStep {
@@ -1403,7 +1364,6 @@ like a heartbeat. The holder needs no access to the queues of the children. An e
     ///
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     ///
-    /// Requires server 1.10.0 or later.
     ///
     /// # Errors
     ///
@@ -1431,7 +1391,6 @@ the value. A job can have 1,000 steps, 1 MiB of values and 25,000 children.
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     ///
     /// If the response is lost, the request is retried automatically.
-    /// Requires server 1.10.0 or later.
     ///
     /// # Errors
     ///
@@ -1455,7 +1414,6 @@ the value. A job can have 1,000 steps, 1 MiB of values and 25,000 children.
     ///
     /// `webhook`: The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
     ///
-    /// Requires server 1.7.0 or later.
     ///
     /// # Errors
     ///
@@ -1476,7 +1434,6 @@ the value. A job can have 1,000 steps, 1 MiB of values and 25,000 children.
 be a secret, so the `read` scope is not sufficient.
 "##]
     ///
-    /// Requires server 1.7.0 or later.
     ///
     /// # Errors
     ///
@@ -1497,7 +1454,6 @@ be a secret, so the `read` scope is not sufficient.
     /// `webhook`: The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
     ///
     /// If the response is lost, the request is not retried; read the current state to see whether it took effect.
-    /// Requires server 1.7.0 or later.
     ///
     /// # Errors
     ///
@@ -1526,7 +1482,6 @@ the webhook. Redirects are not followed. Any call to this operation cancels the 
     /// `webhook`: The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
     ///
     /// If the response is lost, the request is retried automatically.
-    /// Requires server 1.7.0 or later.
     ///
     /// # Errors
     ///
@@ -1546,7 +1501,6 @@ the webhook. Redirects are not followed. Any call to this operation cancels the 
 Idle workers are included. A credential restricted to specific queues sees only the workers of those queues.
 "##]
     ///
-    /// Requires server 1.9.0 or later.
     ///
     /// # Errors
     ///
@@ -2279,7 +2233,7 @@ impl IntoFuture for CompleteJobs {
 pub struct CountJobs(Call);
 
 impl CountJobs {
-    /// The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker`, `label` or, since 1.10.0, `type`. With `label`, a job counts once for each of its labels. Defaults to state.
+    /// The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker`, `label` or `type`. With `label`, a job counts once for each of its labels. Defaults to state.
     pub fn group_by(self, group_by: impl Into<String>) -> Self {
         Self(self.0.parameter("group_by", [group_by.into()]))
     }
@@ -2334,52 +2288,52 @@ impl CountJobs {
         Self(self.0.parameter("created_before", [created_before.to_string()]))
     }
 
-    /// Only jobs with this `name`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.  Ignored by servers before 1.10.0.
+    /// Only jobs with this `name`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
     pub fn name(self, name: impl Into<String>) -> Self {
         Self(self.0.parameter("name", [name.into()]))
     }
 
-    /// Only jobs with this `unique_key`, 1 to 256 characters.  Ignored by servers before 1.10.0.
+    /// Only jobs with this `unique_key`, 1 to 256 characters.
     pub fn unique_key(self, unique_key: impl Into<String>) -> Self {
         Self(self.0.parameter("unique_key", [unique_key.into()]))
     }
 
-    /// Only jobs with this `concurrency_key`, 1 to 256 characters.  Ignored by servers before 1.10.0.
+    /// Only jobs with this `concurrency_key`, 1 to 256 characters.
     pub fn concurrency_key(self, concurrency_key: impl Into<String>) -> Self {
         Self(self.0.parameter("concurrency_key", [concurrency_key.into()]))
     }
 
-    /// Only jobs with this `sequence_key`, 1 to 256 characters.  Ignored by servers before 1.10.0.
+    /// Only jobs with this `sequence_key`, 1 to 256 characters.
     pub fn sequence_key(self, sequence_key: impl Into<String>) -> Self {
         Self(self.0.parameter("sequence_key", [sequence_key.into()]))
     }
 
-    /// Only jobs whose `job_id` ends with this string, 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
+    /// Only jobs whose `job_id` ends with this string, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     pub fn id_suffix(self, id_suffix: impl Into<String>) -> Self {
         Self(self.0.parameter("id_suffix", [id_suffix.into()]))
     }
 
-    /// Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
+    /// Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     pub fn parent_id(self, parent_id: impl Into<String>) -> Self {
         Self(self.0.parameter("parent_id", [parent_id.into()]))
     }
 
-    /// Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.  Ignored by servers before 1.10.0.
+    /// Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
     pub fn name_contains(self, name_contains: impl Into<String>) -> Self {
         Self(self.0.parameter("name_contains", [name_contains.into()]))
     }
 
-    /// Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
+    /// Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     pub fn rerun_of(self, rerun_of: impl Into<String>) -> Self {
         Self(self.0.parameter("rerun_of", [rerun_of.into()]))
     }
 
-    /// If true, only copies that rerunJob made. If false, only other jobs. Ignored by servers before 1.10.0.
+    /// If true, only copies that rerunJob made. If false, only other jobs.
     pub fn is_rerun(self, is_rerun: bool) -> Self {
         Self(self.0.parameter("is_rerun", [is_rerun.to_string()]))
     }
 
-    /// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Ignored by servers before 1.10.0.
+    /// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
     pub fn r#type(self, r#type: impl Into<String>) -> Self {
         Self(self.0.parameter("type", [r#type.into()]))
     }
@@ -2550,7 +2504,7 @@ impl IntoFuture for GetAttestation {
 pub struct GetJob(Call);
 
 impl GetJob {
-    /// Seconds to wait for the job to finish, 0 to 60. Defaults to 0, which does not wait. Ignored by servers before 1.7.0.
+    /// Seconds to wait for the job to finish, 0 to 60. Defaults to 0, which does not wait.
     pub fn wait_seconds(self, wait_seconds: i32) -> Self {
         Self(self.0.parameter("wait_seconds", [wait_seconds.to_string()]))
     }
@@ -2745,87 +2699,87 @@ impl ListJobs {
         Self(self.0.parameter("page_token", [page_token.into()]))
     }
 
-    /// Only jobs with all of these labels: a comma-separated list of up to 16, 1 to 2063 characters in total. See EnqueueJobRequest for the label format.  Ignored by servers before 1.7.0.
+    /// Only jobs with all of these labels: a comma-separated list of up to 16, 1 to 2063 characters in total. See EnqueueJobRequest for the label format.
     pub fn labels(self, labels: impl Into<String>) -> Self {
         Self(self.0.parameter("labels", [labels.into()]))
     }
 
-    /// Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been requeued or cancelled do not match.  Ignored by servers before 1.7.0.
+    /// Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been requeued or cancelled do not match.
     pub fn worker(self, worker: impl Into<String>) -> Self {
         Self(self.0.parameter("worker", [worker.into()]))
     }
 
-    /// Only jobs completed with this outcome, `passed` or `failed`. Ignored by servers before 1.7.0.
+    /// Only jobs completed with this outcome, `passed` or `failed`.
     pub fn outcome(self, outcome: impl Into<String>) -> Self {
         Self(self.0.parameter("outcome", [outcome.into()]))
     }
 
-    /// Only jobs whose `last_error` has this reason, 1 to 256 characters. Ignored by servers before 1.7.0.
+    /// Only jobs whose `last_error` has this reason, 1 to 256 characters.
     pub fn error_reason(self, error_reason: impl Into<String>) -> Self {
         Self(self.0.parameter("error_reason", [error_reason.into()]))
     }
 
-    /// Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.  Ignored by servers before 1.7.0.
+    /// Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.
     pub fn text(self, text: impl Into<String>) -> Self {
         Self(self.0.parameter("text", [text.into()]))
     }
 
-    /// Only jobs enqueued at this time or later. Ignored by servers before 1.7.0.
+    /// Only jobs enqueued at this time or later.
     pub fn created_after(self, created_after: Timestamp) -> Self {
         Self(self.0.parameter("created_after", [created_after.to_string()]))
     }
 
-    /// Only jobs enqueued before this time. Ignored by servers before 1.7.0.
+    /// Only jobs enqueued before this time.
     pub fn created_before(self, created_before: Timestamp) -> Self {
         Self(self.0.parameter("created_before", [created_before.to_string()]))
     }
 
-    /// Only jobs with this `name`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.  Ignored by servers before 1.10.0.
+    /// Only jobs with this `name`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
     pub fn name(self, name: impl Into<String>) -> Self {
         Self(self.0.parameter("name", [name.into()]))
     }
 
-    /// Only jobs with this `unique_key`, 1 to 256 characters.  Ignored by servers before 1.10.0.
+    /// Only jobs with this `unique_key`, 1 to 256 characters.
     pub fn unique_key(self, unique_key: impl Into<String>) -> Self {
         Self(self.0.parameter("unique_key", [unique_key.into()]))
     }
 
-    /// Only jobs with this `concurrency_key`, 1 to 256 characters.  Ignored by servers before 1.10.0.
+    /// Only jobs with this `concurrency_key`, 1 to 256 characters.
     pub fn concurrency_key(self, concurrency_key: impl Into<String>) -> Self {
         Self(self.0.parameter("concurrency_key", [concurrency_key.into()]))
     }
 
-    /// Only jobs with this `sequence_key`, 1 to 256 characters.  Ignored by servers before 1.10.0.
+    /// Only jobs with this `sequence_key`, 1 to 256 characters.
     pub fn sequence_key(self, sequence_key: impl Into<String>) -> Self {
         Self(self.0.parameter("sequence_key", [sequence_key.into()]))
     }
 
-    /// Only jobs whose `job_id` ends with this string, 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
+    /// Only jobs whose `job_id` ends with this string, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     pub fn id_suffix(self, id_suffix: impl Into<String>) -> Self {
         Self(self.0.parameter("id_suffix", [id_suffix.into()]))
     }
 
-    /// Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
+    /// Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     pub fn parent_id(self, parent_id: impl Into<String>) -> Self {
         Self(self.0.parameter("parent_id", [parent_id.into()]))
     }
 
-    /// Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.  Ignored by servers before 1.10.0.
+    /// Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
     pub fn name_contains(self, name_contains: impl Into<String>) -> Self {
         Self(self.0.parameter("name_contains", [name_contains.into()]))
     }
 
-    /// Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.  Ignored by servers before 1.10.0.
+    /// Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
     pub fn rerun_of(self, rerun_of: impl Into<String>) -> Self {
         Self(self.0.parameter("rerun_of", [rerun_of.into()]))
     }
 
-    /// If true, only copies that rerunJob made. If false, only other jobs. Ignored by servers before 1.10.0.
+    /// If true, only copies that rerunJob made. If false, only other jobs.
     pub fn is_rerun(self, is_rerun: bool) -> Self {
         Self(self.0.parameter("is_rerun", [is_rerun.to_string()]))
     }
 
-    /// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Ignored by servers before 1.10.0.
+    /// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
     pub fn r#type(self, r#type: impl Into<String>) -> Self {
         Self(self.0.parameter("type", [r#type.into()]))
     }

@@ -286,12 +286,12 @@ impl Message for ArtifactChunk {
     fn name_calls(&mut self) {}
 }
 
-/// A signed or unsigned statement of what was validated. If the queue requires attestations, it must be an in-toto Statement v1 or v0.1: bare, in a DSSE envelope or in a Sigstore bundle. It must then be strict UTF-8 JSON without duplicate keys, nested at most 32 levels deep, with 1 to 64 subjects that each have a digest. An envelope needs 1 to 8 signatures, with a `keyid` of at most 256 characters. Other queues accept any bytes (1.4.0 and 1.5.0 rejected invalid content with these media types on every queue). Before 1.9.0, neither a Statement v0.1 nor a Sigstore bundle satisfied a queue that requires attestations.
+/// A signed or unsigned statement of what was validated. If the queue requires attestations, it must be an in-toto Statement v1 or v0.1: bare, in a DSSE envelope or in a Sigstore bundle. It must then be strict UTF-8 JSON without duplicate keys, nested at most 32 levels deep, with 1 to 64 subjects that each have a digest. An envelope needs 1 to 8 signatures, with a `keyid` of at most 256 characters. Other queues accept any bytes.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Attestation {
-    /// The media type of the body, 3 to 128 characters: `application/vnd.in-toto+json` for an in-toto Statement, `application/vnd.dsse.envelope.v1+json` for a signed Statement, or any other `type/subtype` without parameters. Since 1.9.0 the server also parses `application/vnd.in-toto.PREDICATE+dsse` as a DSSE envelope, and `application/vnd.dev.sigstore.bundle+json` and `application/vnd.dev.sigstore.bundle.v0.3+json` as a Sigstore bundle. Other types are not parsed.
+    /// The media type of the body, 3 to 128 characters: `application/vnd.in-toto+json` for an in-toto Statement, `application/vnd.dsse.envelope.v1+json` for a signed Statement, or any other `type/subtype` without parameters. The server also parses `application/vnd.in-toto.PREDICATE+dsse` as a DSSE envelope, and `application/vnd.dev.sigstore.bundle+json` and `application/vnd.dev.sigstore.bundle.v0.3+json` as a Sigstore bundle. Other types are not parsed.
     #[serde(rename = "media_type")]
     pub media_type: String,
     /// The attestation content, 1 byte to 1 MiB. Base64-encoded in JSON.
@@ -321,7 +321,7 @@ pub struct AttestationFaults {
     /// The worker label in the completions.
     #[serde(rename = "worker")]
     pub worker: String,
-    /// Why a queue that requires attestations would reject the attestation: `malformed` (it does not match its media type), `over_limit` (it exceeds a parsing limit; see Attestation), `not_a_statement` (another media type, or a DSSE envelope or Sigstore bundle with other content), `old_statement` (a Statement v0.1, reported only by servers before 1.9.0), or `other_job`, `other_principal`, `other_subject` or `other_attempt` (that value does not match the completion). A completion with several defects is counted under each. Later releases may add values.
+    /// Why a queue that requires attestations would reject the attestation: `malformed` (it does not match its media type), `over_limit` (it exceeds a parsing limit; see Attestation), `not_a_statement` (another media type, or a DSSE envelope or Sigstore bundle with other content), `old_statement` (a Statement v0.1, only in stored counts), or `other_job`, `other_principal`, `other_subject` or `other_attempt` (that value does not match the completion). A completion with several defects is counted under each. Later releases may add values.
     #[serde(rename = "kind")]
     pub kind: AttestationFault,
     /// How many completions had this defect. A retried completion counts once, and rejected completions are not counted.
@@ -346,7 +346,7 @@ pub struct AuditEvent {
     /// The position of the event in the log, 1 to 9007199254740991, with no gaps.
     #[serde(rename = "seq")]
     pub seq: u64,
-    /// The event kind: `job_enqueued`, `job_claimed`, `job_heartbeat`, `job_completed`, `job_failed`, `job_released`, `job_cancelled`, `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added` or `key_revoked`. Since 1.5.0: `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried) and `integration_refused`. Since 1.7.0: `database_restored`, `jobs_removed`, `records_removed` (attestations, leases, integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs), `job_moved`, `webhook_updated` and `webhook_removed`. Since 1.10.0: `job_step_saved`. Later releases may add values. If the server does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
+    /// The event kind: `job_enqueued`, `job_claimed`, `job_heartbeat`, `job_completed`, `job_failed`, `job_released`, `job_cancelled`, `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added`, `key_revoked`, `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried), `integration_refused`, `database_restored`, `jobs_removed`, `records_removed` (attestations, leases, integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs), `job_moved`, `webhook_updated`, `webhook_removed` and `job_step_saved`. Later releases may add values. If the server does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
     #[serde(rename = "kind", default, skip_serializing_if = "Option::is_none")]
     pub kind: Option<String>,
     /// When the change was made, by the database clock. Concurrent changes can appear in either order.
@@ -388,7 +388,7 @@ pub struct AuditEvent {
     /// The ID of the token, key, lease or integration that was changed. Not used for jobs and queues.
     #[serde(rename = "subject", default, skip_serializing_if = "Option::is_none")]
     pub subject: Option<String>,
-    /// Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For `job_completed` (since 1.6.0), the attestation's defects as AttestationFaults kinds, for example `attestation_faults=other_job,other_subject`. For `job_enqueued` (since 1.9.0), the job's `subject`, as `subject=gitCommit:<hex>`. For `job_step_saved`, the step, as `step=export revision=0 children=3`.
+    /// Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For `job_completed`, the attestation's defects as AttestationFaults kinds, for example `attestation_faults=other_job,other_subject`. For `job_enqueued`, the job's `subject`, as `subject=gitCommit:<hex>`. For `job_step_saved`, the step, as `step=export revision=0 children=3`.
     #[serde(rename = "detail", default, skip_serializing_if = "Option::is_none")]
     pub detail: Option<String>,
     /// The `X-Request-Id` of the request that made the change. Absent if no request caused the change.
@@ -484,7 +484,7 @@ pub struct ChangeJobsRequest {
     /// Only jobs in this state, 1 to 16 characters. Must be a state that `change` applies to, such as `dead` for `retry`.
     #[serde(rename = "state", default, skip_serializing_if = "Option::is_none")]
     pub state: Option<String>,
-    /// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. A server before 1.10.0 rejects this field in JSON, but ignores it in Protobuf and changes the jobs of every type.
+    /// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
     #[serde(rename = "type", default, skip_serializing_if = "Option::is_none")]
     pub r#type: Option<String>,
 }
@@ -595,7 +595,7 @@ impl ChangeJobsRequest {
         self
     }
 
-    /// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. A server before 1.10.0 rejects this field in JSON, but ignores it in Protobuf and changes the jobs of every type.
+    /// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
     #[must_use]
     pub fn r#type(mut self, r#type: impl Into<String>) -> Self {
         self.r#type = Some(r#type.into());
@@ -626,10 +626,10 @@ pub struct ClaimJobRequest {
     /// Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
     #[serde(rename = "wait_seconds", default, skip_serializing_if = "Option::is_none")]
     pub wait_seconds: Option<i32>,
-    /// The maximum number of jobs to claim, 1 to 1000 (100 before 1.10.0). Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.
+    /// The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.
     #[serde(rename = "max_jobs", default, skip_serializing_if = "Option::is_none")]
     pub max_jobs: Option<i32>,
-    /// An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
+    /// An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. A retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
     #[serde(rename = "request_id", default, skip_serializing_if = "Option::is_none")]
     pub request_id: Option<String>,
 }
@@ -662,14 +662,14 @@ impl ClaimJobRequest {
         self
     }
 
-    /// The maximum number of jobs to claim, 1 to 1000 (100 before 1.10.0). Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.
+    /// The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.
     #[must_use]
     pub fn max_jobs(mut self, max_jobs: i32) -> Self {
         self.max_jobs = Some(max_jobs);
         self
     }
 
-    /// An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
+    /// An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. A retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
     #[must_use]
     pub fn request_id(mut self, request_id: impl Into<String>) -> Self {
         self.request_id = Some(request_id.into());
@@ -690,7 +690,7 @@ pub struct ClaimJobResponse {
     /// The claimed jobs in claim order, at most `max_jobs`; empty when nothing was claimable.
     #[serde(rename = "jobs")]
     pub jobs: Vec<Job>,
-    /// True if the server checks every `fencing_token` that it receives. Servers before 1.2.0 omit this field, and 1.0.0 ignores the token.
+    /// True if the server checks every `fencing_token` that it receives. A server that omits this field may ignore the token.
     #[serde(rename = "fencing_enforced", default, skip_serializing_if = "Option::is_none")]
     pub fencing_enforced: Option<bool>,
     /// Fields from a newer server that this SDK does not know.
@@ -772,7 +772,7 @@ pub struct CompleteJobRequest {
     /// The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `failed_precondition` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
     #[serde(rename = "fencing_token", default, skip_serializing_if = "Option::is_none")]
     pub fencing_token: Option<u64>,
-    /// If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
+    /// If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If `next_job` is absent, call claimJob.
     #[serde(rename = "claim_next", default, skip_serializing_if = "Option::is_none")]
     pub claim_next: Option<ClaimNext>,
 }
@@ -828,7 +828,7 @@ impl CompleteJobRequest {
         self
     }
 
-    /// If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
+    /// If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If `next_job` is absent, call claimJob.
     #[must_use]
     pub fn claim_next(mut self, claim_next: ClaimNext) -> Self {
         self.claim_next = Some(claim_next);
@@ -848,7 +848,7 @@ impl Message for CompleteJobRequest {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct CompleteJobsRequest {
-    /// The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
+    /// The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
     #[serde(rename = "completions")]
     pub completions: Vec<JobCompletion>,
 }
@@ -1042,7 +1042,7 @@ pub struct EnqueueJobRequest {
     /// The job's trace, in W3C Trace Context `traceparent` format. If omitted, the request header of that name is used. If the header is also missing, a server that exports traces uses its own trace of the request.
     #[serde(rename = "traceparent", default, skip_serializing_if = "Option::is_none")]
     pub traceparent: Option<String>,
-    /// Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas, double quotes, backslashes and control characters. Before 1.9.0, only `A-Z a-z 0-9 . _ : / @ = + -` were accepted.
+    /// Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas, double quotes, backslashes and control characters.
     #[serde(rename = "labels", default, skip_serializing_if = "Option::is_none")]
     pub labels: Option<Vec<String>>,
     /// The delay in seconds before the second attempt, 1 to 86400. The delay doubles with each further attempt. If omitted, the queue's setting applies (see UpdateQueueRequest).
@@ -1057,7 +1057,7 @@ pub struct EnqueueJobRequest {
     /// The name by which other jobs in the same enqueueJobs call refer to this job in `after`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Must be unique within the call.
     #[serde(rename = "name", default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// Up to 10000 dependencies (100 before 1.9.0). The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
+    /// Up to 10000 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.
     #[serde(rename = "after", default, skip_serializing_if = "Option::is_none")]
     pub after: Option<Vec<String>>,
     /// The action when a dependency in `after` finishes without passing. `cancel` marks this job `cancelled`, with the reason `dependency_failed` in `last_error`. `keep` leaves it waiting, so that the dependency can be retried. `run` makes it claimable once all dependencies have finished. Defaults to cancel.
@@ -1072,10 +1072,10 @@ pub struct EnqueueJobRequest {
     /// The git commit or artifact to validate, in lower-case hex: `gitCommit:` followed by 40 or 64 digits, `sha512:` followed by 128 digits, or `sha256:` followed by 64 digits. A required attestation must name this subject, and also the `subject_digest` if the job has both.
     #[serde(rename = "subject", default, skip_serializing_if = "Option::is_none")]
     pub subject: Option<String>,
-    /// An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`, unique within a batch. For 24 hours, the same principal and ID return the original job in its current state, even if it has finished. The other fields, except `traceparent`, must be the same.  A server before 1.10.0 ignores this field and returns the job without it.
+    /// An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`, unique within a batch. For 24 hours, the same principal and ID return the original job in its current state, even if it has finished. The other fields, except `traceparent`, must be the same.
     #[serde(rename = "request_id", default, skip_serializing_if = "Option::is_none")]
     pub request_id: Option<String>,
-    /// The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing. `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.  A server before 1.10.0 ignores this field and returns the job without it.
+    /// The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing. `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.
     #[serde(rename = "sequence_key", default, skip_serializing_if = "Option::is_none")]
     pub sequence_key: Option<String>,
     /// What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries, whether they pass or not. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
@@ -1087,13 +1087,13 @@ pub struct EnqueueJobRequest {
     /// The longest delay in seconds of a series of jobs that replace each other, 1 to 31536000, counted from the first job's enqueueing. Limits `run_at`, so that constant updates cannot postpone the work forever. Requires the `sequence_mode` `replace`.
     #[serde(rename = "max_delay_seconds", default, skip_serializing_if = "Option::is_none")]
     pub max_delay_seconds: Option<i32>,
-    /// The deadline for the first claim, by the database clock, in the years 1 to 9999. Within a second after it, a job that was never claimed becomes `dead` with the reason `not_started`. Must not be before `run_at`.  A server before 1.10.0 ignores this field and returns the job without it.
+    /// The deadline for the first claim, by the database clock, in the years 1 to 9999. Within a second after it, a job that was never claimed becomes `dead` with the reason `not_started`. Must not be before `run_at`.
     #[serde(rename = "start_by", default, skip_serializing_if = "Option::is_none")]
     pub start_by: Option<Timestamp>,
-    /// How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot be combined with it.  A server before 1.10.0 ignores this field and returns the job without it.
+    /// How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot be combined with it.
     #[serde(rename = "delay_seconds", default, skip_serializing_if = "Option::is_none")]
     pub delay_seconds: Option<i32>,
-    /// The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.  A server before 1.10.0 ignores this field and returns the job without it.
+    /// The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
     #[serde(rename = "type", default, skip_serializing_if = "Option::is_none")]
     pub r#type: Option<String>,
 }
@@ -1189,7 +1189,7 @@ impl EnqueueJobRequest {
         self
     }
 
-    /// Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas, double quotes, backslashes and control characters. Before 1.9.0, only `A-Z a-z 0-9 . _ : / @ = + -` were accepted.
+    /// Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas, double quotes, backslashes and control characters.
     #[must_use]
     pub fn labels(mut self, labels: impl IntoIterator<Item = impl Into<String>>) -> Self {
         self.labels = Some(labels.into_iter().map(Into::into).collect::<Vec<_>>());
@@ -1224,7 +1224,7 @@ impl EnqueueJobRequest {
         self
     }
 
-    /// Up to 10000 dependencies (100 before 1.9.0). The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
+    /// Up to 10000 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.
     #[must_use]
     pub fn after(mut self, after: impl IntoIterator<Item = impl Into<String>>) -> Self {
         self.after = Some(after.into_iter().map(Into::into).collect::<Vec<_>>());
@@ -1259,14 +1259,14 @@ impl EnqueueJobRequest {
         self
     }
 
-    /// An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`, unique within a batch. For 24 hours, the same principal and ID return the original job in its current state, even if it has finished. The other fields, except `traceparent`, must be the same.  A server before 1.10.0 ignores this field and returns the job without it.
+    /// An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`, unique within a batch. For 24 hours, the same principal and ID return the original job in its current state, even if it has finished. The other fields, except `traceparent`, must be the same.
     #[must_use]
     pub fn request_id(mut self, request_id: impl Into<String>) -> Self {
         self.request_id = Some(request_id.into());
         self
     }
 
-    /// The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing. `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.  A server before 1.10.0 ignores this field and returns the job without it.
+    /// The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing. `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.
     #[must_use]
     pub fn sequence_key(mut self, sequence_key: impl Into<String>) -> Self {
         self.sequence_key = Some(sequence_key.into());
@@ -1294,21 +1294,21 @@ impl EnqueueJobRequest {
         self
     }
 
-    /// The deadline for the first claim, by the database clock, in the years 1 to 9999. Within a second after it, a job that was never claimed becomes `dead` with the reason `not_started`. Must not be before `run_at`.  A server before 1.10.0 ignores this field and returns the job without it.
+    /// The deadline for the first claim, by the database clock, in the years 1 to 9999. Within a second after it, a job that was never claimed becomes `dead` with the reason `not_started`. Must not be before `run_at`.
     #[must_use]
     pub fn start_by(mut self, start_by: Timestamp) -> Self {
         self.start_by = Some(start_by);
         self
     }
 
-    /// How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot be combined with it.  A server before 1.10.0 ignores this field and returns the job without it.
+    /// How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot be combined with it.
     #[must_use]
     pub fn delay_seconds(mut self, delay_seconds: i32) -> Self {
         self.delay_seconds = Some(delay_seconds);
         self
     }
 
-    /// The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.  A server before 1.10.0 ignores this field and returns the job without it.
+    /// The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
     #[must_use]
     pub fn r#type(mut self, r#type: impl Into<String>) -> Self {
         self.r#type = Some(r#type.into());
@@ -1383,7 +1383,7 @@ pub struct FailJobRequest {
     /// The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
     #[serde(rename = "fencing_token", default, skip_serializing_if = "Option::is_none")]
     pub fencing_token: Option<u64>,
-    /// If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
+    /// If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If `next_job` is absent, call claimJob.
     #[serde(rename = "claim_next", default, skip_serializing_if = "Option::is_none")]
     pub claim_next: Option<ClaimNext>,
 }
@@ -1430,7 +1430,7 @@ impl FailJobRequest {
         self
     }
 
-    /// If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
+    /// If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If `next_job` is absent, call claimJob.
     #[must_use]
     pub fn claim_next(mut self, claim_next: ClaimNext) -> Self {
         self.claim_next = Some(claim_next);
@@ -1449,7 +1449,7 @@ impl Message for FailJobRequest {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct FailJobsRequest {
-    /// The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
+    /// The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
     #[serde(rename = "failures")]
     pub failures: Vec<JobFailure>,
 }
@@ -1959,7 +1959,7 @@ pub struct HeartbeatJobRequest {
     /// The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
     #[serde(rename = "fencing_token", default, skip_serializing_if = "Option::is_none")]
     pub fencing_token: Option<u64>,
-    /// If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false. Older servers always return the payload.
+    /// If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false.
     #[serde(rename = "omit_payload", default, skip_serializing_if = "Option::is_none")]
     pub omit_payload: Option<bool>,
 }
@@ -1999,7 +1999,7 @@ impl HeartbeatJobRequest {
         self
     }
 
-    /// If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false. Older servers always return the payload.
+    /// If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false.
     #[must_use]
     pub fn omit_payload(mut self, omit_payload: bool) -> Self {
         self.omit_payload = Some(omit_payload);
@@ -2242,13 +2242,13 @@ pub struct Job {
     /// Jobs in the queue that share this key are claimed one at a time, or up to the queue's per-key limit.
     #[serde(rename = "concurrency_key", default, skip_serializing_if = "Option::is_none")]
     pub concurrency_key: Option<String>,
-    /// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). Since 1.10.0, `sequence` means that an earlier job of the `sequence_key` has not finished, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
+    /// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
     #[serde(rename = "waiting_for", default, skip_serializing_if = "Option::is_none")]
     pub waiting_for: Option<JobWait>,
     /// The trace in which the job was enqueued, in W3C Trace Context `traceparent` format. A worker that continues this trace appears in the same trace as the producer.
     #[serde(rename = "traceparent", default, skip_serializing_if = "Option::is_none")]
     pub traceparent: Option<String>,
-    /// When the most recent claim started. Absent if the job was never claimed, or if a server before 1.7.0 granted that claim.
+    /// When the most recent claim started. Absent if the job was never claimed, or if the time was not recorded.
     #[serde(rename = "claimed_at", default, skip_serializing_if = "Option::is_none")]
     pub claimed_at: Option<Timestamp>,
     /// The labels set by the producer, for filtering with listJobs.
@@ -2400,7 +2400,7 @@ impl Message for JobCompletion {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct JobError {
-    /// A machine-readable reason: the value that the worker sent to failJob (`failed` by default), or `lease_expired` if the lease of the last allowed attempt expired. Since 1.7.0 it can also be `no_claims_left` if the job reached the highest possible fencing token, or `dependency_failed` if a dependency in `after` did not pass. Since 1.9.0 it is `timeout` if the attempt exceeded `timeout_seconds`. Since 1.10.0 it is `superseded` if a later job of the sequence cancelled the job, `not_started` if the job was not claimed before `start_by`, or `parent_cancelled` if the parent was cancelled while it waited for the job.
+    /// A machine-readable reason: the value that the worker sent to failJob (`failed` by default), or `lease_expired` if the lease of the last allowed attempt expired. It can also be `no_claims_left` if the job reached the highest possible fencing token, or `dependency_failed` if a dependency in `after` did not pass. It is `timeout` if the attempt exceeded `timeout_seconds`. It is `superseded` if a later job of the sequence cancelled the job, `not_started` if the job was not claimed before `start_by`, or `parent_cancelled` if the parent was cancelled while it waited for the job.
     #[serde(rename = "reason")]
     pub reason: String,
     /// A human-readable error message.
@@ -2885,7 +2885,7 @@ pub struct Problem {
     /// The invalid fields, if any. Limited to the first 5,000.
     #[serde(rename = "errors", default, skip_serializing_if = "Option::is_none")]
     pub errors: Option<Vec<FieldError>>,
-    /// The machine-readable cause. Absent if none of the following values applies. An error never reveals the current fencing token. Later releases may add values.  For jobs: `unknown_job` (no job has this ID), `not_holder` (the caller does not currently hold the job), `stale_fencing_token` (a later claim under the caller's name holds the job), `fencing_token_required` (a required token is missing), `job_ended` (the job is `succeeded` or `dead`) and `job_cancelled`.  For completions by the holder (since 1.4.0): `attestation_required` (a required in-toto Statement is missing), `attestation_unsigned` (the queue requires a signature), `attestation_invalid` (no signature verifies with the caller's keys) and `attestation_mismatch` (a required attestation names another subject, job, attempt or principal).  For file leases and integrations (since 1.5.0): `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call is waiting for one), `not_holder` (no lease of the caller covers the path), `stale_fencing_token` (the token does not match the lease, or an overlapping lease has since been granted), `lease_released`, `lease_expired`, `unknown_integration` and `stale_base` (the path has changed since `base`, or `base` is not an integration in the repository).  For any of these records (since 1.7.0): `removed` (the record was not found and is old enough for retention to have deleted it). For any call (since 1.8.0): `slow_body` (the request body timed out; nothing was applied, so the request can be retried unchanged). For sequences (since 1.10.0): `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry).
+    /// The machine-readable cause. Absent if none of the following values applies. An error never reveals the current fencing token. Later releases may add values.  For jobs: `unknown_job` (no job has this ID), `not_holder` (the caller does not currently hold the job), `stale_fencing_token` (a later claim under the caller's name holds the job), `fencing_token_required` (a required token is missing), `job_ended` (the job is `succeeded` or `dead`) and `job_cancelled`.  For completions by the holder: `attestation_required` (a required in-toto Statement is missing), `attestation_unsigned` (the queue requires a signature), `attestation_invalid` (no signature verifies with the caller's keys) and `attestation_mismatch` (a required attestation names another subject, job, attempt or principal).  For file leases and integrations: `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call is waiting for one), `not_holder` (no lease of the caller covers the path), `stale_fencing_token` (the token does not match the lease, or an overlapping lease has since been granted), `lease_released`, `lease_expired`, `unknown_integration` and `stale_base` (the path has changed since `base`, or `base` is not an integration in the repository).  For any of these records: `removed` (the record was not found and is old enough for retention to have deleted it). For any call: `slow_body` (the request body timed out; nothing was applied, so the request can be retried unchanged). For sequences: `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry).
     #[serde(rename = "reason", default, skip_serializing_if = "Option::is_none")]
     pub reason: Option<Reason>,
     /// Fields from a newer server that this SDK does not know.
@@ -3783,10 +3783,10 @@ impl Message for UpdateQueueRequest {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct UpdateScheduleRequest {
-    /// A cron expression of 1 to 256 characters: minute, hour, day of month, month and day of week, for example `30 2 * * 1-5`. If both day fields are restricted, a date needs to match only one of them. A day field is unrestricted only if it is `*`, alone or with a step of 1. Required for a new schedule; otherwise unchanged if omitted.  Since 1.9.0, the macros `@hourly`, `@daily`, `@midnight`, `@weekly`, `@monthly`, `@yearly` and `@annually`, `?` in a day field, and ranges that wrap, such as `FRI-MON`, are accepted and returned as plain cron. The day of month can be `L` (the last day) or `L-2` (two days earlier). The day of week can be `1#2` (the second Monday) or `5L` (the last Friday). Older replicas do not run a schedule with `L` or `#`.
+    /// A cron expression of 1 to 256 characters: minute, hour, day of month, month and day of week, for example `30 2 * * 1-5`. If both day fields are restricted, a date needs to match only one of them. A day field is unrestricted only if it is `*`, alone or with a step of 1. Required for a new schedule; otherwise unchanged if omitted.  The macros `@hourly`, `@daily`, `@midnight`, `@weekly`, `@monthly`, `@yearly` and `@annually`, `?` in a day field, and ranges that wrap, such as `FRI-MON`, are accepted and returned as plain cron. The day of month can be `L` (the last day) or `L-2` (two days earlier). The day of week can be `1#2` (the second Monday) or `5L` (the last Friday).
     #[serde(rename = "cron", default, skip_serializing_if = "Option::is_none")]
     pub cron: Option<String>,
-    /// The IANA time zone for `cron`, 1 to 64 characters, for example `Europe/Berlin`. If a daylight saving change skips a run time, the job is enqueued right after the change. If the change repeats a time, a job with a fixed hour is enqueued once. With `*` as the hour, a job is enqueued whenever the local time matches. Defaults to `UTC`. For an existing schedule, unchanged if omitted. Since 1.9.0, the name is accepted in any case and returned in its IANA spelling.
+    /// The IANA time zone for `cron`, 1 to 64 characters, for example `Europe/Berlin`. If a daylight saving change skips a run time, the job is enqueued right after the change. If the change repeats a time, a job with a fixed hour is enqueued once. With `*` as the hour, a job is enqueued whenever the local time matches. Defaults to `UTC`. For an existing schedule, unchanged if omitted. The name is accepted in any case and returned in its IANA spelling.
     #[serde(rename = "time_zone", default, skip_serializing_if = "Option::is_none")]
     pub time_zone: Option<String>,
     /// The template for each job, which must not set `run_at`, `name` or `after`, nor `request_id`, `sequence_version`, `max_delay_seconds`, `start_by` or `delay_seconds`. Required for a new schedule; otherwise unchanged if omitted.
@@ -3807,14 +3807,14 @@ impl UpdateScheduleRequest {
         Self { cron: None, time_zone: None, job: None, missed_runs: None, paused: None }
     }
 
-    /// A cron expression of 1 to 256 characters: minute, hour, day of month, month and day of week, for example `30 2 * * 1-5`. If both day fields are restricted, a date needs to match only one of them. A day field is unrestricted only if it is `*`, alone or with a step of 1. Required for a new schedule; otherwise unchanged if omitted.  Since 1.9.0, the macros `@hourly`, `@daily`, `@midnight`, `@weekly`, `@monthly`, `@yearly` and `@annually`, `?` in a day field, and ranges that wrap, such as `FRI-MON`, are accepted and returned as plain cron. The day of month can be `L` (the last day) or `L-2` (two days earlier). The day of week can be `1#2` (the second Monday) or `5L` (the last Friday). Older replicas do not run a schedule with `L` or `#`.
+    /// A cron expression of 1 to 256 characters: minute, hour, day of month, month and day of week, for example `30 2 * * 1-5`. If both day fields are restricted, a date needs to match only one of them. A day field is unrestricted only if it is `*`, alone or with a step of 1. Required for a new schedule; otherwise unchanged if omitted.  The macros `@hourly`, `@daily`, `@midnight`, `@weekly`, `@monthly`, `@yearly` and `@annually`, `?` in a day field, and ranges that wrap, such as `FRI-MON`, are accepted and returned as plain cron. The day of month can be `L` (the last day) or `L-2` (two days earlier). The day of week can be `1#2` (the second Monday) or `5L` (the last Friday).
     #[must_use]
     pub fn cron(mut self, cron: impl Into<String>) -> Self {
         self.cron = Some(cron.into());
         self
     }
 
-    /// The IANA time zone for `cron`, 1 to 64 characters, for example `Europe/Berlin`. If a daylight saving change skips a run time, the job is enqueued right after the change. If the change repeats a time, a job with a fixed hour is enqueued once. With `*` as the hour, a job is enqueued whenever the local time matches. Defaults to `UTC`. For an existing schedule, unchanged if omitted. Since 1.9.0, the name is accepted in any case and returned in its IANA spelling.
+    /// The IANA time zone for `cron`, 1 to 64 characters, for example `Europe/Berlin`. If a daylight saving change skips a run time, the job is enqueued right after the change. If the change repeats a time, a job with a fixed hour is enqueued once. With `*` as the hour, a job is enqueued whenever the local time matches. Defaults to `UTC`. For an existing schedule, unchanged if omitted. The name is accepted in any case and returned in its IANA spelling.
     #[must_use]
     pub fn time_zone(mut self, time_zone: impl Into<String>) -> Self {
         self.time_zone = Some(time_zone.into());

@@ -32,8 +32,6 @@ class Operations:
         allowed. Without authentication, the caller is `local` and has every permission.
 
 
-        Requires server 1.10.0 or later.
-
         Args:
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
@@ -101,8 +99,6 @@ class Operations:
 
 
         If the response is lost, the request is retried automatically.
-
-        Requires server 1.10.0 or later.
 
         Args:
             job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -186,8 +182,6 @@ class Operations:
 
         If the response is lost, the request is retried automatically.
 
-        Requires server 1.10.0 or later.
-
         Args:
             job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
             request: a request object, as an alternative to the fields below.
@@ -239,8 +233,6 @@ class Operations:
         Returns up to 1 MiB of a finished file of the job's latest attempt. To continue, pass `next_offset` until it equals `size`. Then
         compare the SHA-256 of the bytes with the artifact's `digest`.
 
-
-        Requires server 1.10.0 or later.
 
         Args:
             job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -308,8 +300,6 @@ class Operations:
 
         If the response is lost, the request is retried automatically.
 
-        Requires server 1.10.0 or later.
-
         Args:
             job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
             request: a request object, as an alternative to the fields below.
@@ -360,8 +350,6 @@ class Operations:
 
         Iterating over the response yields the items of all pages; ``artifacts`` holds only this page.
 
-        Requires server 1.10.0 or later.
-
         Args:
             job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
             page_size: The maximum number of artifacts per page, 1 to 1000. Defaults to 1000.
@@ -400,8 +388,6 @@ class Operations:
         response includes a signed checkpoint. A checkpoint stored elsewhere lets you prove that the log was later truncated or rewritten.
 
 
-        Requires server 1.4.0 or later.
-
         Args:
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
@@ -433,7 +419,7 @@ class Operations:
 
         Returns the sealed events that follow `after`, ordered by `seq`. An event is sealed once it is part of the hash chain. `seq` has no
         gaps and events never change, so resume from the last `seq` that you received. An empty list means that no later event is sealed
-        yet. Every accepted change and every rejected completion is sealed within 5 seconds. Since 1.7.0 an operator can truncate the log,
+        yet. Every accepted change and every rejected completion is sealed within 5 seconds. An operator can truncate the log,
         and the response then starts at the oldest retained event. If its `seq` is higher than you expected, ask the operator for the
         archive.
 
@@ -443,8 +429,6 @@ class Operations:
 
 
         Iterating over the response yields the items of all pages; ``events`` holds only this page.
-
-        Requires server 1.4.0 or later.
 
         Args:
             after: Return events after this `seq`, 0 to 9007199254740991. Defaults to 0, the start of the log.
@@ -495,8 +479,6 @@ class Operations:
         reconnect to continue. Always set `after` for an EventSource. Some implementations, including Firefox, store no ID before their
         first event and would miss events while disconnected.
 
-
-        Requires server 1.7.0 or later.
 
         Args:
             queue: Only events in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
@@ -579,8 +561,6 @@ class Operations:
 
         If the response is lost, the request is retried automatically.
 
-        Requires server 1.10.0 or later.
-
         Args:
             request: a request object, as an alternative to the fields below.
             gate_id: The ID of the gate, chosen by the client: 32 lower-case hex digits.
@@ -624,10 +604,8 @@ class Operations:
         r"""Get a gate and its decision.
 
         Returns the state of each check, and the decision that `agwp gate` makes from the same jobs. If jobs have the labels of `agwp gate`
-        but no gate was created, as with a command before 1.10.0, the oldest job of each name defines a check.
+        but no gate was created, the oldest job of each name defines a check.
 
-
-        Requires server 1.10.0 or later.
 
         Args:
             gate_id: The ID of the gate, 32 lower-case hex digits.
@@ -675,8 +653,6 @@ class Operations:
 
         Iterating over the response yields the items of all pages; ``gates`` holds only this page.
 
-        Requires server 1.10.0 or later.
-
         Args:
             commit: Only gates whose commit starts with these 4 to 64 lower-case hex digits.
             repository: Only gates of this repository, 1 to 1024 characters.
@@ -717,8 +693,6 @@ class Operations:
         r"""Get an integration.
 
         Returns the integration, with a state that reflects its validation job.
-
-        Requires server 1.5.0 or later.
 
         Args:
             integration_id: The `integration_id` returned by integrate, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -795,8 +769,6 @@ class Operations:
 
         If the response is lost, the request is retried automatically.
 
-        Requires server 1.5.0 or later.
-
         Args:
             request: a request object, as an alternative to the fields below.
             repo: The repository that the change applies to, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`.
@@ -859,8 +831,6 @@ class Operations:
 
 
         Iterating over the response yields the items of all pages; ``integrations`` holds only this page.
-
-        Requires server 1.5.0 or later.
 
         Args:
             repo: Only integrations in this repository, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repository has none.
@@ -940,8 +910,6 @@ class Operations:
 
         If the response is lost, the request is retried only if it sets ``request_id``.
 
-        Requires server 1.7.0 or later.
-
         Args:
             request: a request object, as an alternative to the fields below.
             change: The action. `cancel` cancels queued and claimed jobs. `retry` requeues dead and cancelled jobs. `release` requeues claimed jobs
@@ -962,8 +930,7 @@ class Operations:
             dry_run: If true, counts the matching jobs and changes nothing. Defaults to false.
             request_id: An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
             state: Only jobs in this state, 1 to 16 characters. Must be a state that `change` applies to, such as `dead` for `retry`.
-            type: Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. A server before 1.10.0 rejects this field in JSON, but
-                ignores it in Protobuf and changes the jobs of every type.
+            type: Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
 
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
@@ -997,8 +964,6 @@ class Operations:
 
         Returns the number of jobs found and changed so far.
 
-
-        Requires server 1.7.0 or later.
 
         Args:
             job_change_id: The `job_change_id` returned by changeJobs, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -1037,8 +1002,6 @@ class Operations:
 
 
         If the response is lost, the request is retried automatically.
-
-        Requires server 1.7.0 or later.
 
         Args:
             job_change_id: The `job_change_id` returned by changeJobs, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -1088,8 +1051,8 @@ class Operations:
         Raises:
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
-                unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-                permission_denied: The credential lacks the `operate` scope (since 1.4.0).
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `operate` scope.
                 invalid_argument: The `job_id` in the path is malformed.
                 not_found: No job has this ID.
                 failed_precondition: The job is already `succeeded` or `dead`.
@@ -1150,7 +1113,7 @@ class Operations:
         `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same jobs, unchanged, while they are
         still held.
 
-        `fencing_enforced` in the response distinguishes a server that checks fencing tokens from an older server that ignores them.
+        `fencing_enforced` in the response declares that the server checks fencing tokens.
 
 
         If the response is lost, the request is retried automatically.
@@ -1164,11 +1127,11 @@ class Operations:
 
             lease_seconds: The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60.
             wait_seconds: Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
-            max_jobs: The maximum number of jobs to claim, 1 to 1000 (100 before 1.10.0). Fewer are returned once their payloads total 8 MiB, or if the
+            max_jobs: The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the
                 server is low on memory. Defaults to 1.
 
             request_id: An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder
-                returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait.
+                returns the same jobs while they are still held. A retry with `wait_seconds` 0 also ends the original call's wait.
                 Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call
                 commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
 
@@ -1178,8 +1141,8 @@ class Operations:
         Raises:
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
-                unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-                permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `work` scope or access to a queue in the request.
                 invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
         """
         return self._call(Call(
@@ -1232,11 +1195,11 @@ class Operations:
         r"""Complete a job with an outcome.
 
         Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The
-        attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation (since
-        1.4.0), the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other
-        queues accept any attestation (before 1.4.0 and since 1.6.0) and report invalid ones in `attestation_faults`.
+        attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation,
+        the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other
+        queues accept any attestation and report invalid ones in `attestation_faults`.
 
-        `fencing_token` makes the call idempotent (since 1.1.0). Retrying an accepted completion with the same worker, token, outcome and
+        `fencing_token` makes the call idempotent. Retrying an accepted completion with the same worker, token, outcome and
         attestation returns the stored job and changes nothing.
 
 
@@ -1259,8 +1222,8 @@ class Operations:
                 the call returns `failed_precondition` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or
                 the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
 
-            claim_next: If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers
-                before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
+            claim_next: If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If
+                `next_job` is absent, call claimJob.
 
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
@@ -1269,8 +1232,8 @@ class Operations:
             LostClaim: the caller does not hold the job.
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
-                unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-                permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `work` scope or access to a queue in the request.
                 invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
                 not_found: No job has this ID.
                 failed_precondition: The caller does not currently hold the job, the job has finished, a `fencing_token` that the server or the queue requires is
@@ -1328,19 +1291,17 @@ class Operations:
 
         If the response is lost, the request is retried only if it sets ``completions.completion.fencing_token``.
 
-        Requires server 1.3.0 or later.
-
         Args:
             request: a request object, as an alternative to the fields below.
-            completions: The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
+            completions: The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
         Raises:
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
-                unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-                permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `work` scope or access to a queue in the request.
                 invalid_argument: An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
                 example `completions[3].completion.outcome`. Nothing was applied.
 
@@ -1392,10 +1353,8 @@ class Operations:
 
         Iterating over the response yields the items of all pages; ``groups`` holds only this page.
 
-        Requires server 1.7.0 or later.
-
         Args:
-            group_by: The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker`, `label` or, since 1.10.0, `type`. With `label`, a
+            group_by: The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker`, `label` or `type`. With `label`, a
                 job counts once for each of its labels. Defaults to state.
 
             queue: Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
@@ -1508,7 +1467,7 @@ class Operations:
 
         Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.
 
-        `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if
+        `request_id` makes the call idempotent for 24 hours. `unique_key` deduplicates only while a job is unfinished: if
         such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status
         200 and store no job.
 
@@ -1536,7 +1495,7 @@ class Operations:
                 is also missing, a server that exports traces uses its own trace of the request.
 
             labels: Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas,
-                double quotes, backslashes and control characters. Before 1.9.0, only `A-Z a-z 0-9 . _ : / @ = + -` were accepted.
+                double quotes, backslashes and control characters.
 
             retry_delay_seconds: The delay in seconds before the second attempt, 1 to 86400. The delay doubles with each further attempt. If omitted, the queue's
                 setting applies (see UpdateQueueRequest).
@@ -1550,11 +1509,9 @@ class Operations:
             name: The name by which other jobs in the same enqueueJobs call refer to this job in `after`, 1 to 128 characters of
                 `A-Z a-z 0-9 . _ : -`. Must be unique within the call.
 
-            after: Up to 10000 dependencies (100 before 1.9.0). The job stays `queued` and cannot be claimed until all of them have succeeded with
+            after: Up to 10000 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with
                 the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters
                 of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.
-
-                A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
 
             on_dependency_failure: The action when a dependency in `after` finishes without passing. `cancel` marks this job `cancelled`, with the reason
                 `dependency_failed` in `last_error`. `keep` leaves it waiting, so that the dependency can be retried. `run` makes it claimable
@@ -1574,12 +1531,8 @@ class Operations:
             request_id: An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`, unique within a batch. For 24 hours, the same principal and ID
                 return the original job in its current state, even if it has finished. The other fields, except `traceparent`, must be the same.
 
-                A server before 1.10.0 ignores this field and returns the job without it.
-
             sequence_key: The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing.
                 `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.
-
-                A server before 1.10.0 ignores this field and returns the job without it.
 
             sequence_mode: What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries,
                 whether they pass or not. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are
@@ -1594,17 +1547,11 @@ class Operations:
             start_by: The deadline for the first claim, by the database clock, in the years 1 to 9999. Within a second after it, a job that was never
                 claimed becomes `dead` with the reason `not_started`. Must not be before `run_at`.
 
-                A server before 1.10.0 ignores this field and returns the job without it.
-
             delay_seconds: How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot
                 be combined with it.
 
-                A server before 1.10.0 ignores this field and returns the job without it.
-
             type: The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many
                 kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
-
-                A server before 1.10.0 ignores this field and returns the job without it.
 
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
@@ -1612,14 +1559,14 @@ class Operations:
         Raises:
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
-                unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-                permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0).
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request.
                 invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
                 payload_too_large: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
                 already_exists: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
-                unfinished job of another `type` has the `unique_key` (since 1.10.0).
+                unfinished job of another `type` has the `unique_key`.
 
-                failed_precondition: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others (since 1.10.0).
+                failed_precondition: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others.
 
         """
         return self._call(Call(
@@ -1662,8 +1609,8 @@ class Operations:
 
         Stores all of the jobs in one transaction, or none. Returns one job per entry, in request order. `unique_key` works as in enqueueJob
         and also deduplicates within the batch. Use `name` and `after` to define a dependency graph. The jobs can be in any order, with at
-        most 10,000 `after` entries in total (since 1.7.0). Jobs with one `sequence_key` join their sequence in request order. To make the
-        call idempotent, give every job a `request_id` (since 1.10.0).
+        most 10,000 `after` entries in total. Jobs with one `sequence_key` join their sequence in request order. To make the
+        call idempotent, give every job a `request_id`.
 
 
         If the response is lost, the request is retried only if it sets ``jobs.unique_key`` or ``jobs.request_id``.
@@ -1677,14 +1624,14 @@ class Operations:
         Raises:
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
-                unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-                permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0).
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request.
                 invalid_argument: A job has a malformed field; `errors` identifies it, for example `jobs[3].queue`. Nothing was stored.
                 payload_too_large: A payload exceeds 256 KiB, or the body exceeds 4 MiB. Nothing was stored.
                 already_exists: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
-                unfinished job of another `type` has the `unique_key` (since 1.10.0).
+                unfinished job of another `type` has the `unique_key`.
 
-                failed_precondition: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others (since 1.10.0).
+                failed_precondition: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others.
 
         """
         return self._call(Call(
@@ -1755,8 +1702,8 @@ class Operations:
                 the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call
                 returns `failed_precondition` if tokens are required. A decimal string is also accepted.
 
-            claim_next: If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers
-                before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
+            claim_next: If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If
+                `next_job` is absent, call claimJob.
 
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
@@ -1765,8 +1712,8 @@ class Operations:
             LostClaim: the caller does not hold the job.
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
-                unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-                permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `work` scope or access to a queue in the request.
                 invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
                 not_found: The job does not exist, or the caller does not currently hold it.
                 failed_precondition: The server or the queue requires a `fencing_token`, and the call has none.
@@ -1820,19 +1767,17 @@ class Operations:
 
         If the response is lost, the request is not retried; read the current state to see whether it took effect.
 
-        Requires server 1.3.0 or later.
-
         Args:
             request: a request object, as an alternative to the fields below.
-            failures: The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
+            failures: The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
         Raises:
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
-                unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-                permission_denied: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `work` scope or access to a queue in the request.
                 invalid_argument: An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
                 example `failures[3].failure.worker`. Nothing was applied.
 
@@ -1857,7 +1802,7 @@ class Operations:
         r"""Get the attestation of a job.
 
         Returns the attestation of the accepted completion, byte for byte, with its original media type. Its SHA-256 is the job's
-        `attestation_digest`. An attestation can have a longer or shorter retention period than its job (since 1.7.0).
+        `attestation_digest`. An attestation can have a longer or shorter retention period than its job.
 
 
         Args:
@@ -1868,8 +1813,8 @@ class Operations:
         Raises:
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
-                unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-                permission_denied: The credential lacks the `read` scope (since 1.4.0).
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `read` scope.
                 invalid_argument: The `job_id` in the path is malformed.
                 not_found: The job does not exist or has no attestation, or retention has deleted the attestation.
         """
@@ -1907,11 +1852,11 @@ class Operations:
         Raises:
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
-                unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-                permission_denied: The credential lacks the `read` scope (since 1.4.0).
-                invalid_argument: The `job_id` in the path is malformed, or `wait_seconds` is out of range (since 1.7.0).
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `read` scope.
+                invalid_argument: The `job_id` in the path is malformed, or `wait_seconds` is out of range.
                 not_found: No job has this ID.
-                resource_exhausted: 10,000 calls are already waiting for jobs (since 1.7.0).
+                resource_exhausted: 10,000 calls are already waiting for jobs.
         """
         from agwp._generated import parameters
 
@@ -1964,7 +1909,7 @@ class Operations:
         Restarts the claim's lease from the moment the call is applied, and stores the job's progress. The holder can still extend an
         expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease
         expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the
-        lease never extends past the attempt's deadline, and the claim ends there (since 1.9.0).
+        lease never extends past the attempt's deadline, and the claim ends there.
 
 
         If the response is lost, the request is retried automatically.
@@ -1980,8 +1925,7 @@ class Operations:
                 the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call
                 returns `failed_precondition` if tokens are required. A decimal string is also accepted.
 
-            omit_payload: If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false. Older servers
-                always return the payload.
+            omit_payload: If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false.
 
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
@@ -1990,8 +1934,8 @@ class Operations:
             LostClaim: the caller does not hold the job.
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
-                unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-                permission_denied: The credential lacks the `work` scope (since 1.4.0).
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `work` scope.
                 invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
                 not_found: The job does not exist, or the caller does not currently hold it. Stop working on the job.
                 failed_precondition: The server or the queue requires a `fencing_token`, and the call has none.
@@ -2045,8 +1989,6 @@ class Operations:
 
         If the response is lost, the request is retried automatically.
 
-        Requires server 1.3.0 or later.
-
         Args:
             request: a request object, as an alternative to the fields below.
             heartbeats: The entries, 1 to 100, each for a different job.
@@ -2056,8 +1998,8 @@ class Operations:
         Raises:
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
-                unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-                permission_denied: The credential lacks the `work` scope (since 1.4.0).
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `work` scope.
                 invalid_argument: An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
                 example `heartbeats[3].heartbeat.worker`. Nothing was applied.
 
@@ -2088,8 +2030,6 @@ class Operations:
 
 
         Iterating over the response yields the items of all pages; ``jobs`` holds only this page.
-
-        Requires server 1.10.0 or later.
 
         Args:
             job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -2130,13 +2070,11 @@ class Operations:
     ) -> agwp.ListJobsResponse:
         r"""List the jobs that depend on a job.
 
-        Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A
+        Returns one page of the jobs that name this job in `after`, newest first. A parent that has waited for this job is included. A
         credential restricted to specific queues sees only the dependents in those queues.
 
 
         Iterating over the response yields the items of all pages; ``jobs`` holds only this page.
-
-        Requires server 1.9.0 or later.
 
         Args:
             job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -2201,7 +2139,7 @@ class Operations:
         A job must match all filters. `queue` with `state`, `labels` and the time filters use indexes. So do `worker`, `outcome`,
         `error_reason` and a `text` of at least 3 characters, if the operator has enabled those indexes. Each page scans at most 10,000 jobs
         from the most selective index and applies the other filters to them, so a page can be short or empty and still have a
-        `next_page_token`. For a credential restricted to specific queues, `text` is applied without an index (since 1.8.0).
+        `next_page_token`. For a credential restricted to specific queues, `text` is applied without an index.
 
 
         Iterating over the response yields the items of all pages; ``jobs`` holds only this page.
@@ -2249,8 +2187,8 @@ class Operations:
         Raises:
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
-                unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-                permission_denied: The credential lacks the `read` scope or access to a queue in the request (since 1.4.0).
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `read` scope or access to a queue in the request.
                 invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
         """
         from agwp._generated import parameters
@@ -2297,7 +2235,7 @@ class Operations:
     ) -> agwp.Job:
         r"""Release a claim without using an attempt.
 
-        Requeues the job, for example when a worker shuts down. With `delay_seconds` (since 1.9.0), the call postpones the job. The attempt
+        Requeues the job, for example when a worker shuts down. With `delay_seconds`, the call postpones the job. The attempt
         does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
 
 
@@ -2319,8 +2257,8 @@ class Operations:
             LostClaim: the caller does not hold the job.
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
-                unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-                permission_denied: The credential lacks the `work` scope (since 1.4.0).
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `work` scope.
                 invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
                 not_found: The job does not exist, or the caller does not currently hold it.
                 failed_precondition: The server or the queue requires a `fencing_token`, and the call has none.
@@ -2356,8 +2294,6 @@ class Operations:
 
 
         If the response is lost, the request is not retried; read the current state to see whether it took effect.
-
-        Requires server 1.9.0 or later.
 
         Args:
             job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -2411,11 +2347,11 @@ class Operations:
         Raises:
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
-                unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-                permission_denied: The credential lacks the `operate` scope (since 1.4.0).
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `operate` scope.
                 invalid_argument: The `job_id` in the path is malformed.
                 not_found: No job has this ID.
-                failed_precondition: The job is not `dead` or `cancelled`. Since 1.5.0, also returned with `stale_base` if the job validates an integration whose paths
+                failed_precondition: The job is not `dead` or `cancelled`. Also returned with `stale_base` if the job validates an integration whose paths
                 have a conflicting change, made either between that integration and its `base`, or later from a `base` older than that
                 integration. Integrate the change again.
 
@@ -2478,8 +2414,6 @@ class Operations:
 
 
         If the response is lost, the request is retried automatically.
-
-        Requires server 1.5.0 or later.
 
         Args:
             request: a request object, as an alternative to the fields below.
@@ -2544,8 +2478,6 @@ class Operations:
 
         Iterating over the response yields the items of all pages; ``leases`` holds only this page.
 
-        Requires server 1.5.0 or later.
-
         Args:
             repo: Only leases in this repository, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repository has none.
             page_size: The maximum number of leases per page, 1 to 1000. Pages are shorter if the entries have many paths. Defaults to 100.
@@ -2608,8 +2540,6 @@ class Operations:
 
 
         If the response is lost, the request is retried automatically.
-
-        Requires server 1.5.0 or later.
 
         Args:
             lease_id: The `lease_id` returned by acquireLease, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -2681,8 +2611,6 @@ class Operations:
 
 
         If the response is lost, the request is retried automatically.
-
-        Requires server 1.5.0 or later.
 
         Args:
             lease_id: The `lease_id` returned by acquireLease, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -2760,8 +2688,6 @@ class Operations:
 
         If the response is lost, the request is retried automatically.
 
-        Requires server 1.9.0 or later.
-
         Args:
             job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
             request: a request object, as an alternative to the fields below.
@@ -2820,8 +2746,6 @@ class Operations:
         With `Accept: text/plain`, the response is the stored bytes from `offset` to the current end, with a line that marks each gap.
 
 
-        Requires server 1.9.0 or later.
-
         Args:
             job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
             attempt: The attempt's fencing token, 1 to 4294967295. If omitted, the latest attempt is returned.
@@ -2860,7 +2784,7 @@ class Operations:
     ) -> agwp.Queue:
         r"""Get a queue.
 
-        Returns the queue, its job counts by state and the age of its oldest claimable job. Since 1.2.0 the response also lists the workers
+        Returns the queue, its job counts by state and the age of its oldest claimable job. The response also lists the workers
         that made calls without a fencing token.
 
 
@@ -2872,8 +2796,8 @@ class Operations:
         Raises:
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
-                unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-                permission_denied: The credential lacks the `read` scope or access to a queue in the request (since 1.4.0).
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `read` scope or access to a queue in the request.
                 invalid_argument: The `queue` in the path is malformed.
                 not_found: The queue does not exist.
         """
@@ -2899,10 +2823,8 @@ class Operations:
         r"""Get the recent throughput, backlog and job duration of queues.
 
         Returns statistics for the last hour, day or week, summed over all replicas. They are meant for charts: they can be 10 seconds old,
-        and they omit the work of servers before 1.9.0 and the last 2 seconds of a server that stopped. Retention does not change them.
+        and they omit the last 2 seconds of a server that stopped. Retention does not change them.
 
-
-        Requires server 1.9.0 or later.
 
         Args:
             queues: A comma-separated list of up to 32 queue names, 1 to 4127 characters in total. An unknown queue has no statistics.
@@ -2954,8 +2876,8 @@ class Operations:
         Raises:
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
-                unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-                permission_denied: The credential lacks the `read` scope (since 1.4.0).
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `read` scope.
                 invalid_argument: A parameter is malformed or out of range, or the page token was not issued by this operation.
         """
         from agwp._generated import parameters
@@ -3023,11 +2945,11 @@ class Operations:
 
         Atomically updates the specified settings and leaves the others unchanged. A paused queue accepts new jobs but allows no new claims;
         existing claims continue. Fencing and attestation requirements apply to all subsequent calls. Before you enable them, check
-        `unfenced_calls` and `attestation_faults` (since 1.6.0) to see which workers would be rejected. Setting a requirement creates the
-        queue if it does not exist (since 1.4.0).
+        `unfenced_calls` and `attestation_faults` to see which workers would be rejected. Setting a requirement creates the
+        queue if it does not exist.
 
         A call that pauses the queue or sets a limit waits for in-flight claim requests, so that `depth` includes their jobs. It waits at
-        most 3 seconds, and a claim request that takes longer may still receive jobs (since 1.8.0).
+        most 3 seconds, and a claim request that takes longer may still receive jobs.
 
 
         If the response is lost, the request is retried automatically.
@@ -3108,11 +3030,11 @@ class Operations:
         Raises:
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
-                unauthenticated: The credential is invalid, or a required credential is missing (since 1.4.0).
-                permission_denied: The credential lacks the `operate` scope or access to a queue in the request (since 1.4.0).
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `operate` scope or access to a queue in the request.
                 invalid_argument: A field is malformed; `errors` identifies the field.
                 not_found: The queue does not exist, and the request is empty or sets only `paused`.
-                failed_precondition: The queue would have a `rate_limit_per_key` without being `fair`, or the index for `fair` cannot be built (since 1.10.0).
+                failed_precondition: The queue would have a `rate_limit_per_key` without being `fair`, or the index for `fair` cannot be built.
         """
         from agwp._generated import parameters
 
@@ -3162,13 +3084,11 @@ class Operations:
         A job matches if it is in the queue, has the outcome `passed`, finished within `max_age_seconds` by the database clock, and still
         has its attestation. Its statement must have the `input_digest` and the result `PASSED`, name the sandbox `bubblewrap` or
         `container`, and list only artifacts that are stored. The server must have verified the signature, with a key that has not been
-        revoked since. A signed failure with the same queue and `input_digest` ends the reuse of all earlier jobs. A job that a server
-        before 1.10.0 completed never matches.
+        revoked since. A signed failure with the same queue and `input_digest` ends the reuse of all earlier jobs. A job that was
+        completed without a record for reuse never matches.
 
 
         If the response is lost, the request is retried automatically.
-
-        Requires server 1.10.0 or later.
 
         Args:
             request: a request object, as an alternative to the fields below.
@@ -3206,8 +3126,6 @@ class Operations:
         r"""Get a schedule.
 
         Returns the schedule and its next run times.
-
-        Requires server 1.7.0 or later.
 
         Args:
             schedule: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
@@ -3247,8 +3165,6 @@ class Operations:
 
         Iterating over the response yields the items of all pages; ``schedules`` holds only this page.
 
-        Requires server 1.7.0 or later.
-
         Args:
             page_size: The maximum number of schedules per page, 1 to 1000. Pages are shorter if payloads are large. Defaults to 100.
             page_token: The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
@@ -3285,8 +3201,6 @@ class Operations:
         Deletes the schedule and returns its last state. Jobs that were already enqueued are not affected.
 
         If the response is lost, the request is not retried; read the current state to see whether it took effect.
-
-        Requires server 1.7.0 or later.
 
         Args:
             schedule: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
@@ -3327,8 +3241,6 @@ class Operations:
 
 
         If the response is lost, the request is not retried; read the current state to see whether it took effect.
-
-        Requires server 1.9.0 or later.
 
         Args:
             schedule: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
@@ -3394,12 +3306,10 @@ class Operations:
         Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from
         the `job` template, however many servers share the database. The job's `run_at` is the scheduled time. If the template has a
         `unique_key`, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the
-        update changes `job` and the new times do not include that run (since 1.8.0).
+        update changes `job` and the new times do not include that run.
 
 
         If the response is lost, the request is retried automatically.
-
-        Requires server 1.7.0 or later.
 
         Args:
             schedule: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
@@ -3408,15 +3318,14 @@ class Operations:
                 day fields are restricted, a date needs to match only one of them. A day field is unrestricted only if it is `*`, alone or with
                 a step of 1. Required for a new schedule; otherwise unchanged if omitted.
 
-                Since 1.9.0, the macros `@hourly`, `@daily`, `@midnight`, `@weekly`, `@monthly`, `@yearly` and `@annually`, `?` in a day field,
+                The macros `@hourly`, `@daily`, `@midnight`, `@weekly`, `@monthly`, `@yearly` and `@annually`, `?` in a day field,
                 and ranges that wrap, such as `FRI-MON`, are accepted and returned as plain cron. The day of month can be `L` (the last day) or
-                `L-2` (two days earlier). The day of week can be `1#2` (the second Monday) or `5L` (the last Friday). Older replicas do not run
-                a schedule with `L` or `#`.
+                `L-2` (two days earlier). The day of week can be `1#2` (the second Monday) or `5L` (the last Friday).
 
             time_zone: The IANA time zone for `cron`, 1 to 64 characters, for example `Europe/Berlin`. If a daylight saving change skips a run time,
                 the job is enqueued right after the change. If the change repeats a time, a job with a fixed hour is enqueued once. With `*` as
                 the hour, a job is enqueued whenever the local time matches. Defaults to `UTC`. For an existing schedule, unchanged if omitted.
-                Since 1.9.0, the name is accepted in any case and returned in its IANA spelling.
+                The name is accepted in any case and returned in its IANA spelling.
 
             job: The template for each job, which must not set `run_at`, `name` or `after`, nor `request_id`, `sequence_version`,
                 `max_delay_seconds`, `start_by` or `delay_seconds`. Required for a new schedule; otherwise unchanged if omitted.
@@ -3493,8 +3402,6 @@ class Operations:
 
         If the response is lost, the request is retried automatically.
 
-        Requires server 1.10.0 or later.
-
         Args:
             job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
             request: a request object, as an alternative to the fields below.
@@ -3516,7 +3423,7 @@ class Operations:
                 unauthenticated: The credential is invalid, or a required credential is missing.
                 permission_denied: The credential lacks the `work` scope.
                 invalid_argument: A field is missing, malformed or out of range, or the page token was not issued by this operation. Also returned with the reason
-                `removed` if a child has been deleted, for example by the retention of a server before 1.10.0.
+                `removed` if a child has been deleted.
 
                 not_found: The job does not exist, or the caller does not currently hold it.
         """
@@ -3548,8 +3455,6 @@ class Operations:
         Returns one page of a job's steps, in the order in which they were first saved.
 
         Iterating over the response yields the items of all pages; ``steps`` holds only this page.
-
-        Requires server 1.10.0 or later.
 
         Args:
             job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -3624,8 +3529,6 @@ class Operations:
 
         If the response is lost, the request is retried automatically.
 
-        Requires server 1.10.0 or later.
-
         Args:
             job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
             request: a request object, as an alternative to the fields below.
@@ -3686,8 +3589,6 @@ class Operations:
 
         Returns the webhook with its delivery position and last delivery error.
 
-        Requires server 1.7.0 or later.
-
         Args:
             webhook: The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
@@ -3728,8 +3629,6 @@ class Operations:
 
         Iterating over the response yields the items of all pages; ``webhooks`` holds only this page.
 
-        Requires server 1.7.0 or later.
-
         Args:
             page_size: The maximum number of webhooks per page, 1 to 1000. Defaults to 100.
             page_token: The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
@@ -3766,8 +3665,6 @@ class Operations:
         Deletes the webhook and returns its last state. A delivery that is in flight may still arrive.
 
         If the response is lost, the request is not retried; read the current state to see whether it took effect.
-
-        Requires server 1.7.0 or later.
 
         Args:
             webhook: The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
@@ -3841,8 +3738,6 @@ class Operations:
 
         If the response is lost, the request is retried automatically.
 
-        Requires server 1.7.0 or later.
-
         Args:
             webhook: The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
             request: a request object, as an alternative to the fields below.
@@ -3901,8 +3796,6 @@ class Operations:
 
 
         Iterating over the response yields the items of all pages; ``workers`` holds only this page.
-
-        Requires server 1.9.0 or later.
 
         Args:
             queue: Only workers that claim from this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.

@@ -92,7 +92,7 @@ export class JobsApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Claims up to `max_jobs` jobs from the specified queues, by highest `priority` and then oldest `run_at`. A job is claimable if it is queued and its `run_at` has passed, or if it is claimed and its lease has expired. A claim sets the holder, starts a lease and increments `attempts`, which is the claim\'s fencing token. A job has only one current claim, however many servers share the database.  With `wait_seconds`, the call long-polls for a job and returns an empty list if none arrives. Set the client timeout higher than `wait_seconds`. Paused and unknown queues return no jobs.  `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same jobs, unchanged, while they are still held.  `fencing_enforced` in the response distinguishes a server that checks fencing tokens from an older server that ignores them.
+     * Claims up to `max_jobs` jobs from the specified queues, by highest `priority` and then oldest `run_at`. A job is claimable if it is queued and its `run_at` has passed, or if it is claimed and its lease has expired. A claim sets the holder, starts a lease and increments `attempts`, which is the claim\'s fencing token. A job has only one current claim, however many servers share the database.  With `wait_seconds`, the call long-polls for a job and returns an empty list if none arrives. Set the client timeout higher than `wait_seconds`. Paused and unknown queues return no jobs.  `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same jobs, unchanged, while they are still held.  `fencing_enforced` in the response declares that the server checks fencing tokens.
      * Claim jobs for a worker
      */
     async claimJobRaw(requestParameters, initOverrides) {
@@ -101,7 +101,7 @@ export class JobsApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => ClaimJobResponseFromJSON(jsonValue));
     }
     /**
-     * Claims up to `max_jobs` jobs from the specified queues, by highest `priority` and then oldest `run_at`. A job is claimable if it is queued and its `run_at` has passed, or if it is claimed and its lease has expired. A claim sets the holder, starts a lease and increments `attempts`, which is the claim\'s fencing token. A job has only one current claim, however many servers share the database.  With `wait_seconds`, the call long-polls for a job and returns an empty list if none arrives. Set the client timeout higher than `wait_seconds`. Paused and unknown queues return no jobs.  `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same jobs, unchanged, while they are still held.  `fencing_enforced` in the response distinguishes a server that checks fencing tokens from an older server that ignores them.
+     * Claims up to `max_jobs` jobs from the specified queues, by highest `priority` and then oldest `run_at`. A job is claimable if it is queued and its `run_at` has passed, or if it is claimed and its lease has expired. A claim sets the holder, starts a lease and increments `attempts`, which is the claim\'s fencing token. A job has only one current claim, however many servers share the database.  With `wait_seconds`, the call long-polls for a job and returns an empty list if none arrives. Set the client timeout higher than `wait_seconds`. Paused and unknown queues return no jobs.  `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same jobs, unchanged, while they are still held.  `fencing_enforced` in the response declares that the server checks fencing tokens.
      * Claim jobs for a worker
      */
     async claimJob(requestParameters, initOverrides) {
@@ -139,7 +139,7 @@ export class JobsApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation (since 1.4.0), the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other queues accept any attestation (before 1.4.0 and since 1.6.0) and report invalid ones in `attestation_faults`.  `fencing_token` makes the call idempotent (since 1.1.0). Retrying an accepted completion with the same worker, token, outcome and attestation returns the stored job and changes nothing.
+     * Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation, the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other queues accept any attestation and report invalid ones in `attestation_faults`.  `fencing_token` makes the call idempotent. Retrying an accepted completion with the same worker, token, outcome and attestation returns the stored job and changes nothing.
      * Complete a job with an outcome
      */
     async completeJobRaw(requestParameters, initOverrides) {
@@ -148,7 +148,7 @@ export class JobsApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => JobFromJSON(jsonValue));
     }
     /**
-     * Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation (since 1.4.0), the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other queues accept any attestation (before 1.4.0 and since 1.6.0) and report invalid ones in `attestation_faults`.  `fencing_token` makes the call idempotent (since 1.1.0). Retrying an accepted completion with the same worker, token, outcome and attestation returns the stored job and changes nothing.
+     * Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation, the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other queues accept any attestation and report invalid ones in `attestation_faults`.  `fencing_token` makes the call idempotent. Retrying an accepted completion with the same worker, token, outcome and attestation returns the stored job and changes nothing.
      * Complete a job with an outcome
      */
     async completeJob(requestParameters, initOverrides) {
@@ -326,7 +326,7 @@ export class JobsApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status 200 and store no job.
+     * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `request_id` makes the call idempotent for 24 hours. `unique_key` deduplicates only while a job is unfinished: if such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status 200 and store no job.
      * Enqueue a job
      */
     async enqueueJobRaw(requestParameters, initOverrides) {
@@ -335,7 +335,7 @@ export class JobsApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => JobFromJSON(jsonValue));
     }
     /**
-     * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status 200 and store no job.
+     * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `request_id` makes the call idempotent for 24 hours. `unique_key` deduplicates only while a job is unfinished: if such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status 200 and store no job.
      * Enqueue a job
      */
     async enqueueJob(requestParameters, initOverrides) {
@@ -369,7 +369,7 @@ export class JobsApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Stores all of the jobs in one transaction, or none. Returns one job per entry, in request order. `unique_key` works as in enqueueJob and also deduplicates within the batch. Use `name` and `after` to define a dependency graph. The jobs can be in any order, with at most 10,000 `after` entries in total (since 1.7.0). Jobs with one `sequence_key` join their sequence in request order. To make the call idempotent, give every job a `request_id` (since 1.10.0).
+     * Stores all of the jobs in one transaction, or none. Returns one job per entry, in request order. `unique_key` works as in enqueueJob and also deduplicates within the batch. Use `name` and `after` to define a dependency graph. The jobs can be in any order, with at most 10,000 `after` entries in total. Jobs with one `sequence_key` join their sequence in request order. To make the call idempotent, give every job a `request_id`.
      * Enqueue up to 1,000 jobs atomically
      */
     async enqueueJobsRaw(requestParameters, initOverrides) {
@@ -378,7 +378,7 @@ export class JobsApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => EnqueueJobsResponseFromJSON(jsonValue));
     }
     /**
-     * Stores all of the jobs in one transaction, or none. Returns one job per entry, in request order. `unique_key` works as in enqueueJob and also deduplicates within the batch. Use `name` and `after` to define a dependency graph. The jobs can be in any order, with at most 10,000 `after` entries in total (since 1.7.0). Jobs with one `sequence_key` join their sequence in request order. To make the call idempotent, give every job a `request_id` (since 1.10.0).
+     * Stores all of the jobs in one transaction, or none. Returns one job per entry, in request order. `unique_key` works as in enqueueJob and also deduplicates within the batch. Use `name` and `after` to define a dependency graph. The jobs can be in any order, with at most 10,000 `after` entries in total. Jobs with one `sequence_key` join their sequence in request order. To make the call idempotent, give every job a `request_id`.
      * Enqueue up to 1,000 jobs atomically
      */
     async enqueueJobs(requestParameters, initOverrides) {
@@ -501,7 +501,7 @@ export class JobsApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Returns the attestation of the accepted completion, byte for byte, with its original media type. Its SHA-256 is the job\'s `attestation_digest`. An attestation can have a longer or shorter retention period than its job (since 1.7.0).
+     * Returns the attestation of the accepted completion, byte for byte, with its original media type. Its SHA-256 is the job\'s `attestation_digest`. An attestation can have a longer or shorter retention period than its job.
      * Get the attestation of a job
      */
     async getAttestationRaw(requestParameters, initOverrides) {
@@ -510,7 +510,7 @@ export class JobsApi extends runtime.BaseAPI {
         return new runtime.BlobApiResponse(response);
     }
     /**
-     * Returns the attestation of the accepted completion, byte for byte, with its original media type. Its SHA-256 is the job\'s `attestation_digest`. An attestation can have a longer or shorter retention period than its job (since 1.7.0).
+     * Returns the attestation of the accepted completion, byte for byte, with its original media type. Its SHA-256 is the job\'s `attestation_digest`. An attestation can have a longer or shorter retention period than its job.
      * Get the attestation of a job
      */
     async getAttestation(requestParameters, initOverrides) {
@@ -593,7 +593,7 @@ export class JobsApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Restarts the claim\'s lease from the moment the call is applied, and stores the job\'s progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the lease never extends past the attempt\'s deadline, and the claim ends there (since 1.9.0).
+     * Restarts the claim\'s lease from the moment the call is applied, and stores the job\'s progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the lease never extends past the attempt\'s deadline, and the claim ends there.
      * Extend the lease of a claim
      */
     async heartbeatJobRaw(requestParameters, initOverrides) {
@@ -602,7 +602,7 @@ export class JobsApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => JobFromJSON(jsonValue));
     }
     /**
-     * Restarts the claim\'s lease from the moment the call is applied, and stores the job\'s progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the lease never extends past the attempt\'s deadline, and the claim ends there (since 1.9.0).
+     * Restarts the claim\'s lease from the moment the call is applied, and stores the job\'s progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the lease never extends past the attempt\'s deadline, and the claim ends there.
      * Extend the lease of a claim
      */
     async heartbeatJob(requestParameters, initOverrides) {
@@ -732,7 +732,7 @@ export class JobsApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A credential restricted to specific queues sees only the dependents in those queues.
+     * Returns one page of the jobs that name this job in `after`, newest first. A parent that has waited for this job is included. A credential restricted to specific queues sees only the dependents in those queues.
      * List the jobs that depend on a job
      */
     async listDependentsRaw(requestParameters, initOverrides) {
@@ -741,7 +741,7 @@ export class JobsApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => ListJobsResponseFromJSON(jsonValue));
     }
     /**
-     * Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A credential restricted to specific queues sees only the dependents in those queues.
+     * Returns one page of the jobs that name this job in `after`, newest first. A parent that has waited for this job is included. A credential restricted to specific queues sees only the dependents in those queues.
      * List the jobs that depend on a job
      */
     async listDependents(requestParameters, initOverrides) {
@@ -833,7 +833,7 @@ export class JobsApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Returns one page of jobs, newest first. Follow `next_page_token` until it is absent; new jobs do not shift the pages. A credential restricted to specific queues must set `queue` to one of them.  A job must match all filters. `queue` with `state`, `labels` and the time filters use indexes. So do `worker`, `outcome`, `error_reason` and a `text` of at least 3 characters, if the operator has enabled those indexes. Each page scans at most 10,000 jobs from the most selective index and applies the other filters to them, so a page can be short or empty and still have a `next_page_token`. For a credential restricted to specific queues, `text` is applied without an index (since 1.8.0).
+     * Returns one page of jobs, newest first. Follow `next_page_token` until it is absent; new jobs do not shift the pages. A credential restricted to specific queues must set `queue` to one of them.  A job must match all filters. `queue` with `state`, `labels` and the time filters use indexes. So do `worker`, `outcome`, `error_reason` and a `text` of at least 3 characters, if the operator has enabled those indexes. Each page scans at most 10,000 jobs from the most selective index and applies the other filters to them, so a page can be short or empty and still have a `next_page_token`. For a credential restricted to specific queues, `text` is applied without an index.
      * List jobs, newest first
      */
     async listJobsRaw(requestParameters, initOverrides) {
@@ -842,7 +842,7 @@ export class JobsApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => ListJobsResponseFromJSON(jsonValue));
     }
     /**
-     * Returns one page of jobs, newest first. Follow `next_page_token` until it is absent; new jobs do not shift the pages. A credential restricted to specific queues must set `queue` to one of them.  A job must match all filters. `queue` with `state`, `labels` and the time filters use indexes. So do `worker`, `outcome`, `error_reason` and a `text` of at least 3 characters, if the operator has enabled those indexes. Each page scans at most 10,000 jobs from the most selective index and applies the other filters to them, so a page can be short or empty and still have a `next_page_token`. For a credential restricted to specific queues, `text` is applied without an index (since 1.8.0).
+     * Returns one page of jobs, newest first. Follow `next_page_token` until it is absent; new jobs do not shift the pages. A credential restricted to specific queues must set `queue` to one of them.  A job must match all filters. `queue` with `state`, `labels` and the time filters use indexes. So do `worker`, `outcome`, `error_reason` and a `text` of at least 3 characters, if the operator has enabled those indexes. Each page scans at most 10,000 jobs from the most selective index and applies the other filters to them, so a page can be short or empty and still have a `next_page_token`. For a credential restricted to specific queues, `text` is applied without an index.
      * List jobs, newest first
      */
     async listJobs(requestParameters = {}, initOverrides) {
@@ -880,7 +880,7 @@ export class JobsApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Requeues the job, for example when a worker shuts down. With `delay_seconds` (since 1.9.0), the call postpones the job. The attempt does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
+     * Requeues the job, for example when a worker shuts down. With `delay_seconds`, the call postpones the job. The attempt does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
      * Release a claim without using an attempt
      */
     async releaseJobRaw(requestParameters, initOverrides) {
@@ -889,7 +889,7 @@ export class JobsApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => JobFromJSON(jsonValue));
     }
     /**
-     * Requeues the job, for example when a worker shuts down. With `delay_seconds` (since 1.9.0), the call postpones the job. The attempt does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
+     * Requeues the job, for example when a worker shuts down. With `delay_seconds`, the call postpones the job. The attempt does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
      * Release a claim without using an attempt
      */
     async releaseJob(requestParameters, initOverrides) {

@@ -36,7 +36,7 @@ export class ReusableResultsApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Returns the most recently finished matching job for each query, and nothing for a query without a match. The call changes nothing.  A job matches if it is in the queue, has the outcome `passed`, finished within `max_age_seconds` by the database clock, and still has its attestation. Its statement must have the `input_digest` and the result `PASSED`, name the sandbox `bubblewrap` or `container`, and list only artifacts that are stored. The server must have verified the signature, with a key that has not been revoked since. A signed failure with the same queue and `input_digest` ends the reuse of all earlier jobs. A job that a server before 1.10.0 completed never matches.
+     * Returns the most recently finished matching job for each query, and nothing for a query without a match. The call changes nothing.  A job matches if it is in the queue, has the outcome `passed`, finished within `max_age_seconds` by the database clock, and still has its attestation. Its statement must have the `input_digest` and the result `PASSED`, name the sandbox `bubblewrap` or `container`, and list only artifacts that are stored. The server must have verified the signature, with a key that has not been revoked since. A signed failure with the same queue and `input_digest` ends the reuse of all earlier jobs. A job that was completed without a record for reuse never matches.
      * Find passed jobs with the same inputs
      */
     async findReusableResultsRaw(requestParameters, initOverrides) {
@@ -45,7 +45,7 @@ export class ReusableResultsApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => FindReusableResultsResponseFromJSON(jsonValue));
     }
     /**
-     * Returns the most recently finished matching job for each query, and nothing for a query without a match. The call changes nothing.  A job matches if it is in the queue, has the outcome `passed`, finished within `max_age_seconds` by the database clock, and still has its attestation. Its statement must have the `input_digest` and the result `PASSED`, name the sandbox `bubblewrap` or `container`, and list only artifacts that are stored. The server must have verified the signature, with a key that has not been revoked since. A signed failure with the same queue and `input_digest` ends the reuse of all earlier jobs. A job that a server before 1.10.0 completed never matches.
+     * Returns the most recently finished matching job for each query, and nothing for a query without a match. The call changes nothing.  A job matches if it is in the queue, has the outcome `passed`, finished within `max_age_seconds` by the database clock, and still has its attestation. Its statement must have the `input_digest` and the result `PASSED`, name the sandbox `bubblewrap` or `container`, and list only artifacts that are stored. The server must have verified the signature, with a key that has not been revoked since. A signed failure with the same queue and `input_digest` ends the reuse of all earlier jobs. A job that was completed without a record for reuse never matches.
      * Find passed jobs with the same inputs
      */
     async findReusableResults(requestParameters, initOverrides) {

@@ -13,8 +13,6 @@ export declare class Operations {
      * allowed. Without authentication, the caller is `local` and has every permission.
      *
      *
-     * Requires server 1.10.0 or later.
-     *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
@@ -36,8 +34,6 @@ export declare class Operations {
      *
      * If the response is lost, the request is retried automatically.
      *
-     * Requires server 1.10.0 or later.
-     *
      * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws LostClaim when the caller does not hold the job
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -56,8 +52,6 @@ export declare class Operations {
      *
      * If the response is lost, the request is retried automatically.
      *
-     * Requires server 1.10.0 or later.
-     *
      * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws LostClaim when the caller does not hold the job
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -74,8 +68,6 @@ export declare class Operations {
      * Returns up to 1 MiB of a finished file of the job's latest attempt. To continue, pass `next_offset` until it equals `size`. Then
      * compare the SHA-256 of the bytes with the artifact's `digest`.
      *
-     *
-     * Requires server 1.10.0 or later.
      *
      * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -96,8 +88,6 @@ export declare class Operations {
      *
      * If the response is lost, the request is retried automatically.
      *
-     * Requires server 1.10.0 or later.
-     *
      * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws LostClaim when the caller does not hold the job
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -115,8 +105,6 @@ export declare class Operations {
      *
      * `await` returns one page; `for await` yields the items of all pages.
      *
-     * Requires server 1.10.0 or later.
-     *
      * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
@@ -133,8 +121,6 @@ export declare class Operations {
      * response includes a signed checkpoint. A checkpoint stored elsewhere lets you prove that the log was later truncated or rewritten.
      *
      *
-     * Requires server 1.4.0 or later.
-     *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
@@ -147,7 +133,7 @@ export declare class Operations {
      *
      * Returns the sealed events that follow `after`, ordered by `seq`. An event is sealed once it is part of the hash chain. `seq` has no
      * gaps and events never change, so resume from the last `seq` that you received. An empty list means that no later event is sealed
-     * yet. Every accepted change and every rejected completion is sealed within 5 seconds. Since 1.7.0 an operator can truncate the log,
+     * yet. Every accepted change and every rejected completion is sealed within 5 seconds. An operator can truncate the log,
      * and the response then starts at the oldest retained event. If its `seq` is higher than you expected, ask the operator for the
      * archive.
      *
@@ -157,8 +143,6 @@ export declare class Operations {
      *
      *
      * `await` returns one page; `for await` yields the items of all pages.
-     *
-     * Requires server 1.4.0 or later.
      *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
@@ -183,8 +167,6 @@ export declare class Operations {
      * first event and would miss events while disconnected.
      *
      *
-     * Requires server 1.7.0 or later.
-     *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
@@ -207,8 +189,6 @@ export declare class Operations {
      *
      * If the response is lost, the request is retried automatically.
      *
-     * Requires server 1.10.0 or later.
-     *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
@@ -222,10 +202,8 @@ export declare class Operations {
      * Get a gate and its decision.
      *
      * Returns the state of each check, and the decision that `agwp gate` makes from the same jobs. If jobs have the labels of `agwp gate`
-     * but no gate was created, as with a command before 1.10.0, the oldest job of each name defines a check.
+     * but no gate was created, the oldest job of each name defines a check.
      *
-     *
-     * Requires server 1.10.0 or later.
      *
      * @param gateId The ID of the gate, 32 lower-case hex digits.
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -245,8 +223,6 @@ export declare class Operations {
      *
      * `await` returns one page; `for await` yields the items of all pages.
      *
-     * Requires server 1.10.0 or later.
-     *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
@@ -258,8 +234,6 @@ export declare class Operations {
      * Get an integration.
      *
      * Returns the integration, with a state that reflects its validation job.
-     *
-     * Requires server 1.5.0 or later.
      *
      * @param integrationId The `integration_id` returned by integrate, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -289,8 +263,6 @@ export declare class Operations {
      *
      * If the response is lost, the request is retried automatically.
      *
-     * Requires server 1.5.0 or later.
-     *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
@@ -315,8 +287,6 @@ export declare class Operations {
      *
      * `await` returns one page; `for await` yields the items of all pages.
      *
-     * Requires server 1.5.0 or later.
-     *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
@@ -339,8 +309,6 @@ export declare class Operations {
      *
      * If the response is lost, the request is retried only if it sets `request_id`.
      *
-     * Requires server 1.7.0 or later.
-     *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
@@ -354,8 +322,6 @@ export declare class Operations {
      *
      * Returns the number of jobs found and changed so far.
      *
-     *
-     * Requires server 1.7.0 or later.
      *
      * @param jobChangeId The `job_change_id` returned by changeJobs, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -373,8 +339,6 @@ export declare class Operations {
      *
      *
      * If the response is lost, the request is retried automatically.
-     *
-     * Requires server 1.7.0 or later.
      *
      * @param jobChangeId The `job_change_id` returned by changeJobs, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -397,8 +361,8 @@ export declare class Operations {
      * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
-     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
-     * - `permission_denied`: The credential lacks the `operate` scope (since 1.4.0).
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `operate` scope.
      * - `invalid_argument`: The `job_id` in the path is malformed.
      * - `not_found`: No job has this ID.
      * - `failed_precondition`: The job is already `succeeded` or `dead`.
@@ -418,15 +382,15 @@ export declare class Operations {
      * `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same jobs, unchanged, while they are
      * still held.
      *
-     * `fencing_enforced` in the response distinguishes a server that checks fencing tokens from an older server that ignores them.
+     * `fencing_enforced` in the response declares that the server checks fencing tokens.
      *
      *
      * If the response is lost, the request is retried automatically.
      *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
-     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
-     * - `permission_denied`: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `work` scope or access to a queue in the request.
      * - `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
      */
     claimJob(request: messages.ClaimJobRequest, options?: CallOptions): Promise<messages.ClaimJobResponse>;
@@ -434,11 +398,11 @@ export declare class Operations {
      * Complete a job with an outcome.
      *
      * Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The
-     * attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation (since
-     * 1.4.0), the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other
-     * queues accept any attestation (before 1.4.0 and since 1.6.0) and report invalid ones in `attestation_faults`.
+     * attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation,
+     * the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other
+     * queues accept any attestation and report invalid ones in `attestation_faults`.
      *
-     * `fencing_token` makes the call idempotent (since 1.1.0). Retrying an accepted completion with the same worker, token, outcome and
+     * `fencing_token` makes the call idempotent. Retrying an accepted completion with the same worker, token, outcome and
      * attestation returns the stored job and changes nothing.
      *
      *
@@ -448,8 +412,8 @@ export declare class Operations {
      * @throws LostClaim when the caller does not hold the job
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
-     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
-     * - `permission_denied`: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `work` scope or access to a queue in the request.
      * - `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
      * - `not_found`: No job has this ID.
      * - `failed_precondition`: The caller does not currently hold the job, the job has finished, a `fencing_token` that the server or the queue requires is
@@ -469,12 +433,10 @@ export declare class Operations {
      *
      * If the response is lost, the request is retried only if it sets `completions.completion.fencing_token`.
      *
-     * Requires server 1.3.0 or later.
-     *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
-     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
-     * - `permission_denied`: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `work` scope or access to a queue in the request.
      * - `invalid_argument`: An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
      * example `completions[3].completion.outcome`. Nothing was applied.
      *
@@ -491,8 +453,6 @@ export declare class Operations {
      *
      * `await` returns one page; `for await` yields the items of all pages.
      *
-     * Requires server 1.7.0 or later.
-     *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
@@ -505,7 +465,7 @@ export declare class Operations {
      *
      * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.
      *
-     * `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if
+     * `request_id` makes the call idempotent for 24 hours. `unique_key` deduplicates only while a job is unfinished: if
      * such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status
      * 200 and store no job.
      *
@@ -514,14 +474,14 @@ export declare class Operations {
      *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
-     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
-     * - `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0).
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request.
      * - `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
      * - `payload_too_large`: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
      * - `already_exists`: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
-     * unfinished job of another `type` has the `unique_key` (since 1.10.0).
+     * unfinished job of another `type` has the `unique_key`.
      *
-     * - `failed_precondition`: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others (since 1.10.0).
+     * - `failed_precondition`: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others.
      *
      */
     enqueueJob(request: messages.EnqueueJobRequest, options?: CallOptions): Promise<messages.Job>;
@@ -530,22 +490,22 @@ export declare class Operations {
      *
      * Stores all of the jobs in one transaction, or none. Returns one job per entry, in request order. `unique_key` works as in enqueueJob
      * and also deduplicates within the batch. Use `name` and `after` to define a dependency graph. The jobs can be in any order, with at
-     * most 10,000 `after` entries in total (since 1.7.0). Jobs with one `sequence_key` join their sequence in request order. To make the
-     * call idempotent, give every job a `request_id` (since 1.10.0).
+     * most 10,000 `after` entries in total. Jobs with one `sequence_key` join their sequence in request order. To make the
+     * call idempotent, give every job a `request_id`.
      *
      *
      * If the response is lost, the request is retried only if it sets `jobs.unique_key` or `jobs.request_id`.
      *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
-     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
-     * - `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request (since 1.4.0).
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request.
      * - `invalid_argument`: A job has a malformed field; `errors` identifies it, for example `jobs[3].queue`. Nothing was stored.
      * - `payload_too_large`: A payload exceeds 256 KiB, or the body exceeds 4 MiB. Nothing was stored.
      * - `already_exists`: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
-     * unfinished job of another `type` has the `unique_key` (since 1.10.0).
+     * unfinished job of another `type` has the `unique_key`.
      *
-     * - `failed_precondition`: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others (since 1.10.0).
+     * - `failed_precondition`: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others.
      *
      */
     enqueueJobs(request: messages.EnqueueJobsRequest, options?: CallOptions): Promise<messages.EnqueueJobsResponse>;
@@ -562,8 +522,8 @@ export declare class Operations {
      * @throws LostClaim when the caller does not hold the job
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
-     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
-     * - `permission_denied`: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `work` scope or access to a queue in the request.
      * - `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
      * - `not_found`: The job does not exist, or the caller does not currently hold it.
      * - `failed_precondition`: The server or the queue requires a `fencing_token`, and the call has none.
@@ -579,12 +539,10 @@ export declare class Operations {
      *
      * If the response is lost, the request is not retried; read the current state to see whether it took effect.
      *
-     * Requires server 1.3.0 or later.
-     *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
-     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
-     * - `permission_denied`: The credential lacks the `work` scope or access to a queue in the request (since 1.4.0).
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `work` scope or access to a queue in the request.
      * - `invalid_argument`: An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
      * example `failures[3].failure.worker`. Nothing was applied.
      *
@@ -594,14 +552,14 @@ export declare class Operations {
      * Get the attestation of a job.
      *
      * Returns the attestation of the accepted completion, byte for byte, with its original media type. Its SHA-256 is the job's
-     * `attestation_digest`. An attestation can have a longer or shorter retention period than its job (since 1.7.0).
+     * `attestation_digest`. An attestation can have a longer or shorter retention period than its job.
      *
      *
      * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
-     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
-     * - `permission_denied`: The credential lacks the `read` scope (since 1.4.0).
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope.
      * - `invalid_argument`: The `job_id` in the path is malformed.
      * - `not_found`: The job does not exist or has no attestation, or retention has deleted the attestation.
      */
@@ -616,11 +574,11 @@ export declare class Operations {
      * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
-     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
-     * - `permission_denied`: The credential lacks the `read` scope (since 1.4.0).
-     * - `invalid_argument`: The `job_id` in the path is malformed, or `wait_seconds` is out of range (since 1.7.0).
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope.
+     * - `invalid_argument`: The `job_id` in the path is malformed, or `wait_seconds` is out of range.
      * - `not_found`: No job has this ID.
-     * - `resource_exhausted`: 10,000 calls are already waiting for jobs (since 1.7.0).
+     * - `resource_exhausted`: 10,000 calls are already waiting for jobs.
      */
     getJob(jobId: string, options?: types.GetJobQuery & CallOptions): Promise<messages.Job>;
     /**
@@ -629,7 +587,7 @@ export declare class Operations {
      * Restarts the claim's lease from the moment the call is applied, and stores the job's progress. The holder can still extend an
      * expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease
      * expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the
-     * lease never extends past the attempt's deadline, and the claim ends there (since 1.9.0).
+     * lease never extends past the attempt's deadline, and the claim ends there.
      *
      *
      * If the response is lost, the request is retried automatically.
@@ -638,8 +596,8 @@ export declare class Operations {
      * @throws LostClaim when the caller does not hold the job
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
-     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
-     * - `permission_denied`: The credential lacks the `work` scope (since 1.4.0).
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `work` scope.
      * - `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
      * - `not_found`: The job does not exist, or the caller does not currently hold it. Stop working on the job.
      * - `failed_precondition`: The server or the queue requires a `fencing_token`, and the call has none.
@@ -655,12 +613,10 @@ export declare class Operations {
      *
      * If the response is lost, the request is retried automatically.
      *
-     * Requires server 1.3.0 or later.
-     *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
-     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
-     * - `permission_denied`: The credential lacks the `work` scope (since 1.4.0).
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `work` scope.
      * - `invalid_argument`: An entry has a missing, malformed or out-of-range field, or two entries name the same job; `errors` identifies the field, for
      * example `heartbeats[3].heartbeat.worker`. Nothing was applied.
      *
@@ -675,8 +631,6 @@ export declare class Operations {
      *
      * `await` returns one page; `for await` yields the items of all pages.
      *
-     * Requires server 1.10.0 or later.
-     *
      * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
@@ -689,13 +643,11 @@ export declare class Operations {
     /**
      * List the jobs that depend on a job.
      *
-     * Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A
+     * Returns one page of the jobs that name this job in `after`, newest first. A parent that has waited for this job is included. A
      * credential restricted to specific queues sees only the dependents in those queues.
      *
      *
      * `await` returns one page; `for await` yields the items of all pages.
-     *
-     * Requires server 1.9.0 or later.
      *
      * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -715,22 +667,22 @@ export declare class Operations {
      * A job must match all filters. `queue` with `state`, `labels` and the time filters use indexes. So do `worker`, `outcome`,
      * `error_reason` and a `text` of at least 3 characters, if the operator has enabled those indexes. Each page scans at most 10,000 jobs
      * from the most selective index and applies the other filters to them, so a page can be short or empty and still have a
-     * `next_page_token`. For a credential restricted to specific queues, `text` is applied without an index (since 1.8.0).
+     * `next_page_token`. For a credential restricted to specific queues, `text` is applied without an index.
      *
      *
      * `await` returns one page; `for await` yields the items of all pages.
      *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
-     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
-     * - `permission_denied`: The credential lacks the `read` scope or access to a queue in the request (since 1.4.0).
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope or access to a queue in the request.
      * - `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation.
      */
     listJobs(query?: types.ListJobsQuery, options?: CallOptions): Paged<messages.ListJobsResponse, messages.Job>;
     /**
      * Release a claim without using an attempt.
      *
-     * Requeues the job, for example when a worker shuts down. With `delay_seconds` (since 1.9.0), the call postpones the job. The attempt
+     * Requeues the job, for example when a worker shuts down. With `delay_seconds`, the call postpones the job. The attempt
      * does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
      *
      *
@@ -740,8 +692,8 @@ export declare class Operations {
      * @throws LostClaim when the caller does not hold the job
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
-     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
-     * - `permission_denied`: The credential lacks the `work` scope (since 1.4.0).
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `work` scope.
      * - `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
      * - `not_found`: The job does not exist, or the caller does not currently hold it.
      * - `failed_precondition`: The server or the queue requires a `fencing_token`, and the call has none.
@@ -758,8 +710,6 @@ export declare class Operations {
      *
      *
      * If the response is lost, the request is not retried; read the current state to see whether it took effect.
-     *
-     * Requires server 1.9.0 or later.
      *
      * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -786,11 +736,11 @@ export declare class Operations {
      * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
-     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
-     * - `permission_denied`: The credential lacks the `operate` scope (since 1.4.0).
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `operate` scope.
      * - `invalid_argument`: The `job_id` in the path is malformed.
      * - `not_found`: No job has this ID.
-     * - `failed_precondition`: The job is not `dead` or `cancelled`. Since 1.5.0, also returned with `stale_base` if the job validates an integration whose paths
+     * - `failed_precondition`: The job is not `dead` or `cancelled`. Also returned with `stale_base` if the job validates an integration whose paths
      * have a conflicting change, made either between that integration and its `base`, or later from a `base` older than that
      * integration. Integrate the change again.
      *
@@ -812,8 +762,6 @@ export declare class Operations {
      *
      *
      * If the response is lost, the request is retried automatically.
-     *
-     * Requires server 1.5.0 or later.
      *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
@@ -838,8 +786,6 @@ export declare class Operations {
      *
      * `await` returns one page; `for await` yields the items of all pages.
      *
-     * Requires server 1.5.0 or later.
-     *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
@@ -855,8 +801,6 @@ export declare class Operations {
      *
      *
      * If the response is lost, the request is retried automatically.
-     *
-     * Requires server 1.5.0 or later.
      *
      * @param leaseId The `lease_id` returned by acquireLease, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -877,8 +821,6 @@ export declare class Operations {
      *
      *
      * If the response is lost, the request is retried automatically.
-     *
-     * Requires server 1.5.0 or later.
      *
      * @param leaseId The `lease_id` returned by acquireLease, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -903,8 +845,6 @@ export declare class Operations {
      *
      * If the response is lost, the request is retried automatically.
      *
-     * Requires server 1.9.0 or later.
-     *
      * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws LostClaim when the caller does not hold the job
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -927,8 +867,6 @@ export declare class Operations {
      * With `Accept: text/plain`, the response is the stored bytes from `offset` to the current end, with a line that marks each gap.
      *
      *
-     * Requires server 1.9.0 or later.
-     *
      * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
@@ -942,15 +880,15 @@ export declare class Operations {
     /**
      * Get a queue.
      *
-     * Returns the queue, its job counts by state and the age of its oldest claimable job. Since 1.2.0 the response also lists the workers
+     * Returns the queue, its job counts by state and the age of its oldest claimable job. The response also lists the workers
      * that made calls without a fencing token.
      *
      *
      * @param queue The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
-     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
-     * - `permission_denied`: The credential lacks the `read` scope or access to a queue in the request (since 1.4.0).
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope or access to a queue in the request.
      * - `invalid_argument`: The `queue` in the path is malformed.
      * - `not_found`: The queue does not exist.
      */
@@ -959,10 +897,8 @@ export declare class Operations {
      * Get the recent throughput, backlog and job duration of queues.
      *
      * Returns statistics for the last hour, day or week, summed over all replicas. They are meant for charts: they can be 10 seconds old,
-     * and they omit the work of servers before 1.9.0 and the last 2 seconds of a server that stopped. Retention does not change them.
+     * and they omit the last 2 seconds of a server that stopped. Retention does not change them.
      *
-     *
-     * Requires server 1.9.0 or later.
      *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
@@ -981,8 +917,8 @@ export declare class Operations {
      *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
-     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
-     * - `permission_denied`: The credential lacks the `read` scope (since 1.4.0).
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope.
      * - `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation.
      */
     listQueues(query?: types.ListQueuesQuery, options?: CallOptions): Paged<messages.ListQueuesResponse, messages.Queue>;
@@ -991,11 +927,11 @@ export declare class Operations {
      *
      * Atomically updates the specified settings and leaves the others unchanged. A paused queue accepts new jobs but allows no new claims;
      * existing claims continue. Fencing and attestation requirements apply to all subsequent calls. Before you enable them, check
-     * `unfenced_calls` and `attestation_faults` (since 1.6.0) to see which workers would be rejected. Setting a requirement creates the
-     * queue if it does not exist (since 1.4.0).
+     * `unfenced_calls` and `attestation_faults` to see which workers would be rejected. Setting a requirement creates the
+     * queue if it does not exist.
      *
      * A call that pauses the queue or sets a limit waits for in-flight claim requests, so that `depth` includes their jobs. It waits at
-     * most 3 seconds, and a claim request that takes longer may still receive jobs (since 1.8.0).
+     * most 3 seconds, and a claim request that takes longer may still receive jobs.
      *
      *
      * If the response is lost, the request is retried automatically.
@@ -1003,11 +939,11 @@ export declare class Operations {
      * @param queue The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
-     * - `unauthenticated`: The credential is invalid, or a required credential is missing (since 1.4.0).
-     * - `permission_denied`: The credential lacks the `operate` scope or access to a queue in the request (since 1.4.0).
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `operate` scope or access to a queue in the request.
      * - `invalid_argument`: A field is malformed; `errors` identifies the field.
      * - `not_found`: The queue does not exist, and the request is empty or sets only `paused`.
-     * - `failed_precondition`: The queue would have a `rate_limit_per_key` without being `fair`, or the index for `fair` cannot be built (since 1.10.0).
+     * - `failed_precondition`: The queue would have a `rate_limit_per_key` without being `fair`, or the index for `fair` cannot be built.
      */
     updateQueue(queue: string, request: messages.UpdateQueueRequest, options?: CallOptions): Promise<messages.Queue>;
     /**
@@ -1018,13 +954,11 @@ export declare class Operations {
      * A job matches if it is in the queue, has the outcome `passed`, finished within `max_age_seconds` by the database clock, and still
      * has its attestation. Its statement must have the `input_digest` and the result `PASSED`, name the sandbox `bubblewrap` or
      * `container`, and list only artifacts that are stored. The server must have verified the signature, with a key that has not been
-     * revoked since. A signed failure with the same queue and `input_digest` ends the reuse of all earlier jobs. A job that a server
-     * before 1.10.0 completed never matches.
+     * revoked since. A signed failure with the same queue and `input_digest` ends the reuse of all earlier jobs. A job that was
+     * completed without a record for reuse never matches.
      *
      *
      * If the response is lost, the request is retried automatically.
-     *
-     * Requires server 1.10.0 or later.
      *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
@@ -1038,8 +972,6 @@ export declare class Operations {
      * Get a schedule.
      *
      * Returns the schedule and its next run times.
-     *
-     * Requires server 1.7.0 or later.
      *
      * @param schedule The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -1057,8 +989,6 @@ export declare class Operations {
      *
      * `await` returns one page; `for await` yields the items of all pages.
      *
-     * Requires server 1.7.0 or later.
-     *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
@@ -1072,8 +1002,6 @@ export declare class Operations {
      * Deletes the schedule and returns its last state. Jobs that were already enqueued are not affected.
      *
      * If the response is lost, the request is not retried; read the current state to see whether it took effect.
-     *
-     * Requires server 1.7.0 or later.
      *
      * @param schedule The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -1093,8 +1021,6 @@ export declare class Operations {
      *
      * If the response is lost, the request is not retried; read the current state to see whether it took effect.
      *
-     * Requires server 1.9.0 or later.
-     *
      * @param schedule The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
@@ -1111,12 +1037,10 @@ export declare class Operations {
      * Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from
      * the `job` template, however many servers share the database. The job's `run_at` is the scheduled time. If the template has a
      * `unique_key`, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the
-     * update changes `job` and the new times do not include that run (since 1.8.0).
+     * update changes `job` and the new times do not include that run.
      *
      *
      * If the response is lost, the request is retried automatically.
-     *
-     * Requires server 1.7.0 or later.
      *
      * @param schedule The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -1136,8 +1060,6 @@ export declare class Operations {
      *
      * If the response is lost, the request is retried automatically.
      *
-     * Requires server 1.10.0 or later.
-     *
      * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws LostClaim when the caller does not hold the job
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -1145,7 +1067,7 @@ export declare class Operations {
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
      * - `permission_denied`: The credential lacks the `work` scope.
      * - `invalid_argument`: A field is missing, malformed or out of range, or the page token was not issued by this operation. Also returned with the reason
-     * `removed` if a child has been deleted, for example by the retention of a server before 1.10.0.
+     * `removed` if a child has been deleted.
      *
      * - `not_found`: The job does not exist, or the caller does not currently hold it.
      */
@@ -1156,8 +1078,6 @@ export declare class Operations {
      * Returns one page of a job's steps, in the order in which they were first saved.
      *
      * `await` returns one page; `for await` yields the items of all pages.
-     *
-     * Requires server 1.10.0 or later.
      *
      * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -1181,8 +1101,6 @@ export declare class Operations {
      *
      * If the response is lost, the request is retried automatically.
      *
-     * Requires server 1.10.0 or later.
-     *
      * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      * @throws LostClaim when the caller does not hold the job
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -1199,8 +1117,6 @@ export declare class Operations {
      * Get a webhook.
      *
      * Returns the webhook with its delivery position and last delivery error.
-     *
-     * Requires server 1.7.0 or later.
      *
      * @param webhook The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -1220,8 +1136,6 @@ export declare class Operations {
      *
      * `await` returns one page; `for await` yields the items of all pages.
      *
-     * Requires server 1.7.0 or later.
-     *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
@@ -1235,8 +1149,6 @@ export declare class Operations {
      * Deletes the webhook and returns its last state. A delivery that is in flight may still arrive.
      *
      * If the response is lost, the request is not retried; read the current state to see whether it took effect.
-     *
-     * Requires server 1.7.0 or later.
      *
      * @param webhook The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
@@ -1261,8 +1173,6 @@ export declare class Operations {
      *
      * If the response is lost, the request is retried automatically.
      *
-     * Requires server 1.7.0 or later.
-     *
      * @param webhook The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
@@ -1279,8 +1189,6 @@ export declare class Operations {
      *
      *
      * `await` returns one page; `for await` yields the items of all pages.
-     *
-     * Requires server 1.9.0 or later.
      *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:

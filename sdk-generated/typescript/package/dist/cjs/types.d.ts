@@ -212,7 +212,7 @@ export interface ListIntegrationsQuery {
 /** The parameters of countJobs. */
 export interface CountJobsQuery {
     /**
-     * The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker`, `label` or, since 1.10.0, `type`. With `label`, a
+     * The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker`, `label` or `type`. With `label`, a
      * job counts once for each of its labels. Defaults to state.
      *
      */
@@ -265,59 +265,49 @@ export interface CountJobsQuery {
     /**
      * Only jobs with this `name`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
      *
-     * Ignored by servers before 1.10.0.
      */
     name?: string;
     /**
      * Only jobs with this `unique_key`, 1 to 256 characters.
      *
-     * Ignored by servers before 1.10.0.
      */
     uniqueKey?: string;
     /**
      * Only jobs with this `concurrency_key`, 1 to 256 characters.
      *
-     * Ignored by servers before 1.10.0.
      */
     concurrencyKey?: string;
     /**
      * Only jobs with this `sequence_key`, 1 to 256 characters.
      *
-     * Ignored by servers before 1.10.0.
      */
     sequenceKey?: string;
     /**
      * Only jobs whose `job_id` ends with this string, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      *
-     * Ignored by servers before 1.10.0.
      */
     idSuffix?: string;
     /**
      * Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      *
-     * Ignored by servers before 1.10.0.
      */
     parentId?: string;
     /**
      * Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
      *
-     * Ignored by servers before 1.10.0.
      */
     nameContains?: string;
     /**
      * Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      *
-     * Ignored by servers before 1.10.0.
      */
     rerunOf?: string;
     /**
      * If true, only copies that rerunJob made. If false, only other jobs.
-     * Ignored by servers before 1.10.0.
      */
     isRerun?: boolean;
     /**
      * Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
-     * Ignored by servers before 1.10.0.
      */
     type?: string;
 }
@@ -325,7 +315,6 @@ export interface CountJobsQuery {
 export interface GetJobQuery {
     /**
      * Seconds to wait for the job to finish, 0 to 60. Defaults to 0, which does not wait.
-     * Ignored by servers before 1.7.0.
      */
     waitSeconds?: number;
 }
@@ -379,98 +368,81 @@ export interface ListJobsQuery {
      * Only jobs with all of these labels: a comma-separated list of up to 16, 1 to 2063 characters in total. See EnqueueJobRequest for
      * the label format.
      *
-     * Ignored by servers before 1.7.0.
      */
     labels?: string;
     /**
      * Only jobs whose `claimed_by` has this worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Jobs that have since been
      * requeued or cancelled do not match.
      *
-     * Ignored by servers before 1.7.0.
      */
     worker?: string;
     /**
      * Only jobs completed with this outcome, `passed` or `failed`.
-     * Ignored by servers before 1.7.0.
      */
     outcome?: string;
     /**
      * Only jobs whose `last_error` has this reason, 1 to 256 characters.
-     * Ignored by servers before 1.7.0.
      */
     errorReason?: string;
     /**
      * Only jobs whose summary or last error contains this string, 1 to 256 characters. Matching is case-insensitive for ASCII letters.
      *
-     * Ignored by servers before 1.7.0.
      */
     text?: string;
     /**
      * Only jobs enqueued at this time or later.
-     * Ignored by servers before 1.7.0.
      */
     createdAfter?: Date;
     /**
      * Only jobs enqueued before this time.
-     * Ignored by servers before 1.7.0.
      */
     createdBefore?: Date;
     /**
      * Only jobs with this `name`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
      *
-     * Ignored by servers before 1.10.0.
      */
     name?: string;
     /**
      * Only jobs with this `unique_key`, 1 to 256 characters.
      *
-     * Ignored by servers before 1.10.0.
      */
     uniqueKey?: string;
     /**
      * Only jobs with this `concurrency_key`, 1 to 256 characters.
      *
-     * Ignored by servers before 1.10.0.
      */
     concurrencyKey?: string;
     /**
      * Only jobs with this `sequence_key`, 1 to 256 characters.
      *
-     * Ignored by servers before 1.10.0.
      */
     sequenceKey?: string;
     /**
      * Only jobs whose `job_id` ends with this string, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      *
-     * Ignored by servers before 1.10.0.
      */
     idSuffix?: string;
     /**
      * Only jobs that the steps of this job enqueued: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      *
-     * Ignored by servers before 1.10.0.
      */
     parentId?: string;
     /**
      * Only jobs whose `name` contains this string in any letter case, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
      *
-     * Ignored by servers before 1.10.0.
      */
     nameContains?: string;
     /**
      * Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      *
-     * Ignored by servers before 1.10.0.
      */
     rerunOf?: string;
     /**
      * If true, only copies that rerunJob made. If false, only other jobs.
-     * Ignored by servers before 1.10.0.
      */
     isRerun?: boolean;
     /**
      * Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
-     * Ignored by servers before 1.10.0.
      */
     type?: string;
 }

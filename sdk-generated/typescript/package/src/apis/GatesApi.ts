@@ -177,7 +177,7 @@ export class GatesApi extends runtime.BaseAPI {
     }
 
     /**
-     * Returns the state of each check, and the decision that `agwp gate` makes from the same jobs. If jobs have the labels of `agwp gate` but no gate was created, as with a command before 1.10.0, the oldest job of each name defines a check.
+     * Returns the state of each check, and the decision that `agwp gate` makes from the same jobs. If jobs have the labels of `agwp gate` but no gate was created, the oldest job of each name defines a check.
      * Get a gate and its decision
      */
     async getGateRaw(requestParameters: GetGateRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Gate>> {
@@ -188,7 +188,7 @@ export class GatesApi extends runtime.BaseAPI {
     }
 
     /**
-     * Returns the state of each check, and the decision that `agwp gate` makes from the same jobs. If jobs have the labels of `agwp gate` but no gate was created, as with a command before 1.10.0, the oldest job of each name defines a check.
+     * Returns the state of each check, and the decision that `agwp gate` makes from the same jobs. If jobs have the labels of `agwp gate` but no gate was created, the oldest job of each name defines a check.
      * Get a gate and its decision
      */
     async getGate(requestParameters: GetGateRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Gate> {

@@ -113,7 +113,7 @@ export class QueuesApi extends runtime.BaseAPI {
     }
 
     /**
-     * Returns the queue, its job counts by state and the age of its oldest claimable job. Since 1.2.0 the response also lists the workers that made calls without a fencing token.
+     * Returns the queue, its job counts by state and the age of its oldest claimable job. The response also lists the workers that made calls without a fencing token.
      * Get a queue
      */
     async getQueueRaw(requestParameters: GetQueueRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Queue>> {
@@ -124,7 +124,7 @@ export class QueuesApi extends runtime.BaseAPI {
     }
 
     /**
-     * Returns the queue, its job counts by state and the age of its oldest claimable job. Since 1.2.0 the response also lists the workers that made calls without a fencing token.
+     * Returns the queue, its job counts by state and the age of its oldest claimable job. The response also lists the workers that made calls without a fencing token.
      * Get a queue
      */
     async getQueue(requestParameters: GetQueueRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Queue> {
@@ -175,7 +175,7 @@ export class QueuesApi extends runtime.BaseAPI {
     }
 
     /**
-     * Returns statistics for the last hour, day or week, summed over all replicas. They are meant for charts: they can be 10 seconds old, and they omit the work of servers before 1.9.0 and the last 2 seconds of a server that stopped. Retention does not change them.
+     * Returns statistics for the last hour, day or week, summed over all replicas. They are meant for charts: they can be 10 seconds old, and they omit the last 2 seconds of a server that stopped. Retention does not change them.
      * Get the recent throughput, backlog and job duration of queues
      */
     async getQueueHistoryRaw(requestParameters: GetQueueHistoryRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<QueueHistory>> {
@@ -186,7 +186,7 @@ export class QueuesApi extends runtime.BaseAPI {
     }
 
     /**
-     * Returns statistics for the last hour, day or week, summed over all replicas. They are meant for charts: they can be 10 seconds old, and they omit the work of servers before 1.9.0 and the last 2 seconds of a server that stopped. Retention does not change them.
+     * Returns statistics for the last hour, day or week, summed over all replicas. They are meant for charts: they can be 10 seconds old, and they omit the last 2 seconds of a server that stopped. Retention does not change them.
      * Get the recent throughput, backlog and job duration of queues
      */
     async getQueueHistory(requestParameters: GetQueueHistoryRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<QueueHistory> {
@@ -295,7 +295,7 @@ export class QueuesApi extends runtime.BaseAPI {
     }
 
     /**
-     * Atomically updates the specified settings and leaves the others unchanged. A paused queue accepts new jobs but allows no new claims; existing claims continue. Fencing and attestation requirements apply to all subsequent calls. Before you enable them, check `unfenced_calls` and `attestation_faults` (since 1.6.0) to see which workers would be rejected. Setting a requirement creates the queue if it does not exist (since 1.4.0).  A call that pauses the queue or sets a limit waits for in-flight claim requests, so that `depth` includes their jobs. It waits at most 3 seconds, and a claim request that takes longer may still receive jobs (since 1.8.0).
+     * Atomically updates the specified settings and leaves the others unchanged. A paused queue accepts new jobs but allows no new claims; existing claims continue. Fencing and attestation requirements apply to all subsequent calls. Before you enable them, check `unfenced_calls` and `attestation_faults` to see which workers would be rejected. Setting a requirement creates the queue if it does not exist.  A call that pauses the queue or sets a limit waits for in-flight claim requests, so that `depth` includes their jobs. It waits at most 3 seconds, and a claim request that takes longer may still receive jobs.
      * Pause, resume or configure a queue
      */
     async updateQueueRaw(requestParameters: UpdateQueueOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Queue>> {
@@ -306,7 +306,7 @@ export class QueuesApi extends runtime.BaseAPI {
     }
 
     /**
-     * Atomically updates the specified settings and leaves the others unchanged. A paused queue accepts new jobs but allows no new claims; existing claims continue. Fencing and attestation requirements apply to all subsequent calls. Before you enable them, check `unfenced_calls` and `attestation_faults` (since 1.6.0) to see which workers would be rejected. Setting a requirement creates the queue if it does not exist (since 1.4.0).  A call that pauses the queue or sets a limit waits for in-flight claim requests, so that `depth` includes their jobs. It waits at most 3 seconds, and a claim request that takes longer may still receive jobs (since 1.8.0).
+     * Atomically updates the specified settings and leaves the others unchanged. A paused queue accepts new jobs but allows no new claims; existing claims continue. Fencing and attestation requirements apply to all subsequent calls. Before you enable them, check `unfenced_calls` and `attestation_faults` to see which workers would be rejected. Setting a requirement creates the queue if it does not exist.  A call that pauses the queue or sets a limit waits for in-flight claim requests, so that `depth` includes their jobs. It waits at most 3 seconds, and a claim request that takes longer may still receive jobs.
      * Pause, resume or configure a queue
      */
     async updateQueue(requestParameters: UpdateQueueOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Queue> {

@@ -16,12 +16,12 @@ export interface AuditEvent {
     seq: number | bigint;
     /**
      * The event kind: `job_enqueued`, `job_claimed`, `job_heartbeat`, `job_completed`, `job_failed`, `job_released`, `job_cancelled`,
-     * `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added` or
-     * `key_revoked`. Since 1.5.0: `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was
-     * granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried) and
-     * `integration_refused`. Since 1.7.0: `database_restored`, `jobs_removed`, `records_removed` (attestations, leases,
+     * `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added`,
+     * `key_revoked`, `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was
+     * granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried),
+     * `integration_refused`, `database_restored`, `jobs_removed`, `records_removed` (attestations, leases,
      * integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs),
-     * `job_moved`, `webhook_updated` and `webhook_removed`. Since 1.10.0: `job_step_saved`. Later releases may add values. If the server
+     * `job_moved`, `webhook_updated`, `webhook_removed` and `job_step_saved`. Later releases may add values. If the server
      * does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
      *
      */
@@ -90,8 +90,8 @@ export interface AuditEvent {
     subject?: string;
     /**
      * Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For
-     * `job_completed` (since 1.6.0), the attestation's defects as AttestationFaults kinds, for example
-     * `attestation_faults=other_job,other_subject`. For `job_enqueued` (since 1.9.0), the job's `subject`, as `subject=gitCommit:<hex>`.
+     * `job_completed`, the attestation's defects as AttestationFaults kinds, for example
+     * `attestation_faults=other_job,other_subject`. For `job_enqueued`, the job's `subject`, as `subject=gitCommit:<hex>`.
      * For `job_step_saved`, the step, as `step=export revision=0 children=3`.
      *
      */

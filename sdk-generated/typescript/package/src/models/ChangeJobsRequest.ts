@@ -76,8 +76,7 @@ export interface ChangeJobsRequest {
      */
     state?: string;
     /**
-     * Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. A server before 1.10.0 rejects this field in JSON, but
-     * ignores it in Protobuf and changes the jobs of every type.
+     * Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
      *
      */
     type?: string;

@@ -19,7 +19,7 @@ import {
  */
 export interface CompleteJobsRequest {
     /**
-     * The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
+     * The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
      */
     completions: Array<JobCompletion>;
 }

@@ -49,8 +49,8 @@ export interface FailJobRequest {
      */
     fencingToken?: number | bigint;
     /**
-     * If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers
-     * before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
+     * If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If
+     * `next_job` is absent, call claimJob.
      *
      */
     claimNext?: ClaimNext;

@@ -34,8 +34,7 @@ export interface HeartbeatJobRequest {
      */
     fencingToken?: number | bigint;
     /**
-     * If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false. Older servers
-     * always return the payload.
+     * If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false.
      *
      */
     omitPayload?: boolean;

@@ -142,7 +142,7 @@ export interface Job {
     /**
      * Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is
      * `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's
-     * `concurrency_key`). Since 1.10.0, `sequence` means that an earlier job of the `sequence_key` has not finished, `children`
+     * `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `children`
      * that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by
      * getJob, and absent if the job is claimable. Later releases may add values.
      *
@@ -155,7 +155,7 @@ export interface Job {
      */
     traceparent?: string;
     /**
-     * When the most recent claim started. Absent if the job was never claimed, or if a server before 1.7.0 granted that claim.
+     * When the most recent claim started. Absent if the job was never claimed, or if the time was not recorded.
      */
     claimedAt?: Date;
     /**

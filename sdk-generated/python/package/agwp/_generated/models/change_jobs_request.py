@@ -56,7 +56,6 @@ class ChangeJobsRequest(Message):
     r"""Only jobs in this state, 1 to 16 characters. Must be a state that `change` applies to, such as `dead` for `retry`.
     """
     type: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
-    r"""Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. A server before 1.10.0 rejects this field in JSON, but
-    ignores it in Protobuf and changes the jobs of every type.
+    r"""Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
 
     """

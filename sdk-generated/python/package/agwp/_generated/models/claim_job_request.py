@@ -25,13 +25,13 @@ class ClaimJobRequest(Message):
     r"""Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
     """
     max_jobs: Optional[Annotated[int, Field(strict=True, ge=1, le=1000)]] = None
-    r"""The maximum number of jobs to claim, 1 to 1000 (100 before 1.10.0). Fewer are returned once their payloads total 8 MiB, or if the
+    r"""The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the
     server is low on memory. Defaults to 1.
 
     """
     request_id: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
     r"""An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder
-    returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait.
+    returns the same jobs while they are still held. A retry with `wait_seconds` 0 also ends the original call's wait.
     Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call
     commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
 

@@ -14,7 +14,7 @@ class ClaimJobResponse(Answer):
     r"""The claimed jobs in claim order, at most `max_jobs`; empty when nothing was claimable.
     """
     fencing_enforced: Optional[StrictBool] = None
-    r"""True if the server checks every `fencing_token` that it receives. Servers before 1.2.0 omit this field, and 1.0.0 ignores the
+    r"""True if the server checks every `fencing_token` that it receives. A server that omits this field may ignore the
     token.
 
     """

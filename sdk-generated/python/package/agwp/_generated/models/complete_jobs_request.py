@@ -11,5 +11,5 @@ class CompleteJobsRequest(Message):
     """
 
     completions: Annotated[List[JobCompletion], Field(min_length=1, max_length=1000)]
-    r"""The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
+    r"""The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
     """

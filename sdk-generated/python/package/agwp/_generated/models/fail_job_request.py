@@ -35,7 +35,7 @@ class FailJobRequest(Message):
 
     """
     claim_next: Optional[ClaimNext] = None
-    r"""If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers
-    before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
+    r"""If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If
+    `next_job` is absent, call claimJob.
 
     """

@@ -28,7 +28,6 @@ class HeartbeatJobRequest(Message):
 
     """
     omit_payload: Optional[StrictBool] = None
-    r"""If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false. Older servers
-    always return the payload.
+    r"""If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false.
 
     """

@@ -16,17 +16,16 @@ class UpdateScheduleRequest(Message):
     day fields are restricted, a date needs to match only one of them. A day field is unrestricted only if it is `*`, alone or with
     a step of 1. Required for a new schedule; otherwise unchanged if omitted.
 
-    Since 1.9.0, the macros `@hourly`, `@daily`, `@midnight`, `@weekly`, `@monthly`, `@yearly` and `@annually`, `?` in a day field,
+    The macros `@hourly`, `@daily`, `@midnight`, `@weekly`, `@monthly`, `@yearly` and `@annually`, `?` in a day field,
     and ranges that wrap, such as `FRI-MON`, are accepted and returned as plain cron. The day of month can be `L` (the last day) or
-    `L-2` (two days earlier). The day of week can be `1#2` (the second Monday) or `5L` (the last Friday). Older replicas do not run
-    a schedule with `L` or `#`.
+    `L-2` (two days earlier). The day of week can be `1#2` (the second Monday) or `5L` (the last Friday).
 
     """
     time_zone: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=64)]] = None
     r"""The IANA time zone for `cron`, 1 to 64 characters, for example `Europe/Berlin`. If a daylight saving change skips a run time,
     the job is enqueued right after the change. If the change repeats a time, a job with a fixed hour is enqueued once. With `*` as
     the hour, a job is enqueued whenever the local time matches. Defaults to `UTC`. For an existing schedule, unchanged if omitted.
-    Since 1.9.0, the name is accepted in any case and returned in its IANA spelling.
+    The name is accepted in any case and returned in its IANA spelling.
 
     """
     job: Optional[EnqueueJobRequest] = None

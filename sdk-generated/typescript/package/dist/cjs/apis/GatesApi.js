@@ -116,7 +116,7 @@ class GatesApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Returns the state of each check, and the decision that `agwp gate` makes from the same jobs. If jobs have the labels of `agwp gate` but no gate was created, as with a command before 1.10.0, the oldest job of each name defines a check.
+     * Returns the state of each check, and the decision that `agwp gate` makes from the same jobs. If jobs have the labels of `agwp gate` but no gate was created, the oldest job of each name defines a check.
      * Get a gate and its decision
      */
     async getGateRaw(requestParameters, initOverrides) {
@@ -125,7 +125,7 @@ class GatesApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => (0, Gate_js_1.GateFromJSON)(jsonValue));
     }
     /**
-     * Returns the state of each check, and the decision that `agwp gate` makes from the same jobs. If jobs have the labels of `agwp gate` but no gate was created, as with a command before 1.10.0, the oldest job of each name defines a check.
+     * Returns the state of each check, and the decision that `agwp gate` makes from the same jobs. If jobs have the labels of `agwp gate` but no gate was created, the oldest job of each name defines a check.
      * Get a gate and its decision
      */
     async getGate(requestParameters, initOverrides) {

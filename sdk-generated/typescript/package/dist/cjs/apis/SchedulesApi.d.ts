@@ -108,12 +108,12 @@ export declare class SchedulesApi extends runtime.BaseAPI {
      */
     updateScheduleRequestOpts(requestParameters: UpdateScheduleOperationRequest): Promise<runtime.RequestOpts>;
     /**
-     * Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from the `job` template, however many servers share the database. The job\'s `run_at` is the scheduled time. If the template has a `unique_key`, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the update changes `job` and the new times do not include that run (since 1.8.0).
+     * Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from the `job` template, however many servers share the database. The job\'s `run_at` is the scheduled time. If the template has a `unique_key`, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the update changes `job` and the new times do not include that run.
      * Create or update a cron schedule
      */
     updateScheduleRaw(requestParameters: UpdateScheduleOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Schedule>>;
     /**
-     * Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from the `job` template, however many servers share the database. The job\'s `run_at` is the scheduled time. If the template has a `unique_key`, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the update changes `job` and the new times do not include that run (since 1.8.0).
+     * Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from the `job` template, however many servers share the database. The job\'s `run_at` is the scheduled time. If the template has a `unique_key`, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the update changes `job` and the new times do not include that run.
      * Create or update a cron schedule
      */
     updateSchedule(requestParameters: UpdateScheduleOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Schedule>;

@@ -12,7 +12,7 @@ export interface ClaimJobResponse {
      */
     jobs: Array<Job>;
     /**
-     * True if the server checks every `fencing_token` that it receives. Servers before 1.2.0 omit this field, and 1.0.0 ignores the
+     * True if the server checks every `fencing_token` that it receives. A server that omits this field may ignore the
      * token.
      *
      */

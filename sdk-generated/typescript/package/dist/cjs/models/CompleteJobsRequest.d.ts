@@ -8,7 +8,7 @@ import type { JobCompletion } from './JobCompletion.js';
  */
 export interface CompleteJobsRequest {
     /**
-     * The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
+     * The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
      */
     completions: Array<JobCompletion>;
 }

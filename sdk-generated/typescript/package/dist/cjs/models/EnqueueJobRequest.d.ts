@@ -57,7 +57,7 @@ export interface EnqueueJobRequest {
     traceparent?: string;
     /**
      * Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas,
-     * double quotes, backslashes and control characters. Before 1.9.0, only `A-Z a-z 0-9 . _ : / @ = + -` were accepted.
+     * double quotes, backslashes and control characters.
      *
      */
     labels?: Array<string>;
@@ -86,11 +86,9 @@ export interface EnqueueJobRequest {
      */
     name?: string;
     /**
-     * Up to 10000 dependencies (100 before 1.9.0). The job stays `queued` and cannot be claimed until all of them have succeeded with
+     * Up to 10000 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with
      * the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters
      * of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.
-     *
-     * A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
      *
      */
     after?: Array<string>;
@@ -125,15 +123,11 @@ export interface EnqueueJobRequest {
      * An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`, unique within a batch. For 24 hours, the same principal and ID
      * return the original job in its current state, even if it has finished. The other fields, except `traceparent`, must be the same.
      *
-     * A server before 1.10.0 ignores this field and returns the job without it.
-     *
      */
     requestId?: string;
     /**
      * The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing.
      * `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.
-     *
-     * A server before 1.10.0 ignores this field and returns the job without it.
      *
      */
     sequenceKey?: string;
@@ -160,23 +154,17 @@ export interface EnqueueJobRequest {
      * The deadline for the first claim, by the database clock, in the years 1 to 9999. Within a second after it, a job that was never
      * claimed becomes `dead` with the reason `not_started`. Must not be before `run_at`.
      *
-     * A server before 1.10.0 ignores this field and returns the job without it.
-     *
      */
     startBy?: Date;
     /**
      * How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot
      * be combined with it.
      *
-     * A server before 1.10.0 ignores this field and returns the job without it.
-     *
      */
     delaySeconds?: number;
     /**
      * The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many
      * kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
-     *
-     * A server before 1.10.0 ignores this field and returns the job without it.
      *
      */
     type?: string;

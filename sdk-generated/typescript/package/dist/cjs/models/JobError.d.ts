@@ -8,9 +8,9 @@
 export interface JobError {
     /**
      * A machine-readable reason: the value that the worker sent to failJob (`failed` by default), or `lease_expired` if the lease of
-     * the last allowed attempt expired. Since 1.7.0 it can also be `no_claims_left` if the job reached the highest possible fencing
-     * token, or `dependency_failed` if a dependency in `after` did not pass. Since 1.9.0 it is `timeout` if the attempt exceeded
-     * `timeout_seconds`. Since 1.10.0 it is `superseded` if a later job of the sequence cancelled the job, `not_started` if the job
+     * the last allowed attempt expired. It can also be `no_claims_left` if the job reached the highest possible fencing
+     * token, or `dependency_failed` if a dependency in `after` did not pass. It is `timeout` if the attempt exceeded
+     * `timeout_seconds`. It is `superseded` if a later job of the sequence cancelled the job, `not_started` if the job
      * was not claimed before `start_by`, or `parent_cancelled` if the parent was cancelled while it waited for the job.
      *
      */

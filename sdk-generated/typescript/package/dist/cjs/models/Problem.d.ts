@@ -39,19 +39,19 @@ export interface Problem {
      * (a later claim under the caller's name holds the job), `fencing_token_required` (a required token is missing), `job_ended` (the
      * job is `succeeded` or `dead`) and `job_cancelled`.
      *
-     * For completions by the holder (since 1.4.0): `attestation_required` (a required in-toto Statement is missing),
+     * For completions by the holder: `attestation_required` (a required in-toto Statement is missing),
      * `attestation_unsigned` (the queue requires a signature), `attestation_invalid` (no signature verifies with the caller's keys)
      * and `attestation_mismatch` (a required attestation names another subject, job, attempt or principal).
      *
-     * For file leases and integrations (since 1.5.0): `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call
+     * For file leases and integrations: `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call
      * is waiting for one), `not_holder` (no lease of the caller covers the path), `stale_fencing_token` (the token does not match the
      * lease, or an overlapping lease has since been granted), `lease_released`, `lease_expired`, `unknown_integration` and
      * `stale_base` (the path has changed since `base`, or `base` is not an integration in the repository).
      *
-     * For any of these records (since 1.7.0): `removed` (the record was not found and is old enough for retention to have deleted it).
-     * For any call (since 1.8.0): `slow_body` (the request body timed out; nothing was applied, so the request can be retried
+     * For any of these records: `removed` (the record was not found and is old enough for retention to have deleted it).
+     * For any call: `slow_body` (the request body timed out; nothing was applied, so the request can be retried
      * unchanged).
-     * For sequences (since 1.10.0): `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry).
+     * For sequences: `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry).
      *
      */
     reason?: string;

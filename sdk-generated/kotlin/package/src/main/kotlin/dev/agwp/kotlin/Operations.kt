@@ -14,8 +14,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * Returns the principal, scopes and queues of the credential in the request, so that a client can offer only the actions that are allowed. Without authentication, the caller is `local` and has every permission.
    *
-   * Requires server 1.10.0 or later.
-   *
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
@@ -30,8 +28,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    * Stores bytes of a file that the caller's attempt has produced. The call is fenced like a heartbeat, so a stale worker cannot add to or replace its successor's files. It does not extend the lease.  Send a file's chunks in order, one at a time. The chunk with `digest` finishes the file, which then never changes. `offset` makes the call idempotent: bytes before the current end of the file are ignored. The server does not compute the digest; readers compare it.  By default, an attempt can store 256 MiB in 1,000 files. The first upload of an attempt deletes the files of earlier attempts.
    *
    * If the response is lost, the request is retried automatically.
-   *
-   * Requires server 1.10.0 or later.
    *
    * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param worker The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
@@ -68,8 +64,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * If the response is lost, the request is retried automatically.
    *
-   * Requires server 1.10.0 or later.
-   *
    * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param worker The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
    * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. A decimal string is also accepted.
@@ -99,8 +93,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * Returns up to 1 MiB of a finished file of the job's latest attempt. To continue, pass `next_offset` until it equals `size`. Then compare the SHA-256 of the bytes with the artifact's `digest`.
    *
-   * Requires server 1.10.0 or later.
-   *
    * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param name The artifact's name, 1 to 512 characters.
    * @param offset How many bytes to skip, 0 to 1099511627776. Defaults to 0.
@@ -121,8 +113,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    * Returns up to 1,000 artifacts of the passed jobs in `after` and the passed children that the job has waited for, sorted by job ID and name. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the dependencies, because the job's producer had that access.
    *
    * If the response is lost, the request is retried automatically.
-   *
-   * Requires server 1.10.0 or later.
    *
    * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param worker The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
@@ -151,8 +141,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * Returns one page of the finished files of the job's latest attempt, sorted by name.
    *
-   * Requires server 1.10.0 or later.
-   *
    * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param pageSize The maximum number of artifacts per page, 1 to 1000. Defaults to 1000.
    * @param pageToken The `next_page_token` from the previous page, 1 to 4096 characters. Omit it to get the first page.
@@ -177,8 +165,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * Returns the last sealed `seq` and its hash, which covers the whole log up to that event. If the server has a signing key, the response includes a signed checkpoint. A checkpoint stored elsewhere lets you prove that the log was later truncated or rewritten.
    *
-   * Requires server 1.4.0 or later.
-   *
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
@@ -191,9 +177,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * List audit log events in order.
    *
-   * Returns the sealed events that follow `after`, ordered by `seq`. An event is sealed once it is part of the hash chain. `seq` has no gaps and events never change, so resume from the last `seq` that you received. An empty list means that no later event is sealed yet. Every accepted change and every rejected completion is sealed within 5 seconds. Since 1.7.0 an operator can truncate the log, and the response then starts at the oldest retained event. If its `seq` is higher than you expected, ask the operator for the archive.  To verify an event, check two hashes. `leaf_hash` is the SHA-256 of a 0 byte followed by `preimage`. `chain_hash` is the SHA-256 of a 1 byte, the previous `chain_hash` (32 zero bytes for the first event), `seq` as 8 big-endian bytes, and `leaf_hash`. All other fields are decoded from `preimage`.
-   *
-   * Requires server 1.4.0 or later.
+   * Returns the sealed events that follow `after`, ordered by `seq`. An event is sealed once it is part of the hash chain. `seq` has no gaps and events never change, so resume from the last `seq` that you received. An empty list means that no later event is sealed yet. Every accepted change and every rejected completion is sealed within 5 seconds. An operator can truncate the log, and the response then starts at the oldest retained event. If its `seq` is higher than you expected, ask the operator for the archive.  To verify an event, check two hashes. `leaf_hash` is the SHA-256 of a 0 byte followed by `preimage`. `chain_hash` is the SHA-256 of a 1 byte, the previous `chain_hash` (32 zero bytes for the first event), `seq` as 8 big-endian bytes, and `leaf_hash`. All other fields are decoded from `preimage`.
    *
    * @param after Return events after this `seq`, 0 to 9007199254740991. Defaults to 0, the start of the log.
    * @param limit The maximum number of events to return, 1 to 1000. Defaults to 100.
@@ -216,8 +200,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    * Watch job and queue events.
    *
    * Long-polls for the next audit log events that match the filters, and returns them in order. Pass `last_seq` from the response as `after` in the next call, to any replica, to receive each event exactly once. A credential restricted to specific queues receives only their events. After a restore from backup, later sequence numbers are reused for new events, so ask the operator where to resume.  With `Accept: text/event-stream`, the response is an open stream of Server-Sent Events. Each event has its `seq` as `id` and a JSON AuditEvent as `data`. The `Last-Event-ID` header overrides `after`. The server sends a keep-alive comment after `wait_seconds` of inactivity, or after 15 seconds if that is 0. It sends no more until the client has read the pending data, and disconnects a client that takes a minute to do so. The stream also closes when the credential becomes invalid, or the server stops or loses its database; reconnect to continue. Always set `after` for an EventSource. Some implementations, including Firefox, store no ID before their first event and would miss events while disconnected.
-   *
-   * Requires server 1.7.0 or later.
    *
    * @param queue Only events in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
    * @param jobId Only events of this job, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -243,8 +225,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    * Stores which checks decide a commit. The call enqueues nothing. A job runs a check if it has the label `gate=` followed by the `gate_id`, the `subject` `gitCommit:` followed by the commit, and the check's `name`, `queue`, `payload` and `subject_digest`. The newest such job counts.  The call is idempotent. Another call with the same ID and commit replaces the checks, and those of `repository`, `branch`, `subject_line` and `author` that it has.
    *
    * If the response is lost, the request is retried automatically.
-   *
-   * Requires server 1.10.0 or later.
    *
    * @param gateId The ID of the gate, chosen by the client: 32 lower-case hex digits.
    * @param commit The full ID of the git commit, 40 or 64 lower-case hex digits.
@@ -274,9 +254,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Get a gate and its decision.
    *
-   * Returns the state of each check, and the decision that `agwp gate` makes from the same jobs. If jobs have the labels of `agwp gate` but no gate was created, as with a command before 1.10.0, the oldest job of each name defines a check.
-   *
-   * Requires server 1.10.0 or later.
+   * Returns the state of each check, and the decision that `agwp gate` makes from the same jobs. If jobs have the labels of `agwp gate` but no gate was created, the oldest job of each name defines a check.
    *
    * @param gateId The ID of the gate, 32 lower-case hex digits.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
@@ -293,8 +271,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    * List gates.
    *
    * Returns one page of gates, newest first. A credential restricted to specific queues sees only the gates whose checks are all in those queues. A page can be short or empty even if more gates follow, so continue until `next_page_token` is absent.
-   *
-   * Requires server 1.10.0 or later.
    *
    * @param commit Only gates whose commit starts with these 4 to 64 lower-case hex digits.
    * @param repository Only gates of this repository, 1 to 1024 characters.
@@ -324,8 +300,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * Returns the integration, with a state that reflects its validation job.
    *
-   * Requires server 1.5.0 or later.
-   *
    * @param integrationId The `integration_id` returned by integrate, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
@@ -343,8 +317,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    * Atomically records a change to these paths and assigns it the repository's next `sequence` number. Every path must be covered by a lease whose token is listed. The caller must hold that lease, the lease must be unexpired by the database clock, and no overlapping lease may have been granted since. The repository stores the token of each integrated path and permanently rejects lower tokens for overlapping paths.  With `base`, the call fails if an integration that is newer than `base`, and not rejected, changed an overlapping path.  With `validation`, the same transaction enqueues a job whose `subject_digest` is the digest of the change. That job determines the integration's `state`. As with enqueueJob, the credential then also needs the `enqueue` scope and access to the queue.  `request_id` makes the call idempotent for as long as the integration is retained. A retry by the same holder with the same ID returns the original integration with status 200, even if the leases have ended or `max_attempts` and `fencing_tokens` differ.
    *
    * If the response is lost, the request is retried automatically.
-   *
-   * Requires server 1.5.0 or later.
    *
    * @param repo The repository that the change applies to, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`.
    * @param changeDigest The digest of the change, as `sha256:` followed by 64 lower-case hex digits.
@@ -376,8 +348,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * Returns one page of integrations, newest first. A page can have fewer than `page_size` integrations if their paths are long. Follow `next_page_token` until it is absent; new integrations do not shift the pages.
    *
-   * Requires server 1.5.0 or later.
-   *
    * @param repo Only integrations in this repository, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repository has none.
    * @param pageSize The maximum number of integrations per page, 1 to 1000. Pages are shorter if the entries have many paths. Defaults to 100.
    * @param pageToken The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
@@ -403,8 +373,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * If the response is lost, the request is retried only if it sets `request_id`.
    *
-   * Requires server 1.7.0 or later.
-   *
    * @param change The action. `cancel` cancels queued and claimed jobs. `retry` requeues dead and cancelled jobs. `release` requeues claimed jobs without using an attempt. `move` sets the `priority` and `run_at` of queued jobs.
    * @param queue Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
    * @param labels Only jobs with all of these labels, 16 at most, each 1 to 128 characters. See EnqueueJobRequest for the label format.
@@ -418,7 +386,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param dryRun If true, counts the matching jobs and changes nothing. Defaults to false.
    * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
    * @param state Only jobs in this state, 1 to 16 characters. Must be a state that `change` applies to, such as `dead` for `retry`.
-   * @param type Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. A server before 1.10.0 rejects this field in JSON, but ignores it in Protobuf and changes the jobs of every type.
+   * @param type Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
@@ -440,8 +408,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * Returns the number of jobs found and changed so far.
    *
-   * Requires server 1.7.0 or later.
-   *
    * @param jobChangeId The `job_change_id` returned by changeJobs, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
@@ -459,8 +425,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    * Stops the bulk operation. Changes already made are not rolled back.
    *
    * If the response is lost, the request is retried automatically.
-   *
-   * Requires server 1.7.0 or later.
    *
    * @param jobChangeId The `job_change_id` returned by changeJobs, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
@@ -497,7 +461,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Claim jobs for a worker.
    *
-   * Claims up to `max_jobs` jobs from the specified queues, by highest `priority` and then oldest `run_at`. A job is claimable if it is queued and its `run_at` has passed, or if it is claimed and its lease has expired. A claim sets the holder, starts a lease and increments `attempts`, which is the claim's fencing token. A job has only one current claim, however many servers share the database.  With `wait_seconds`, the call long-polls for a job and returns an empty list if none arrives. Set the client timeout higher than `wait_seconds`. Paused and unknown queues return no jobs.  `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same jobs, unchanged, while they are still held.  `fencing_enforced` in the response distinguishes a server that checks fencing tokens from an older server that ignores them.
+   * Claims up to `max_jobs` jobs from the specified queues, by highest `priority` and then oldest `run_at`. A job is claimable if it is queued and its `run_at` has passed, or if it is claimed and its lease has expired. A claim sets the holder, starts a lease and increments `attempts`, which is the claim's fencing token. A job has only one current claim, however many servers share the database.  With `wait_seconds`, the call long-polls for a job and returns an empty list if none arrives. Set the client timeout higher than `wait_seconds`. Paused and unknown queues return no jobs.  `request_id` makes the call idempotent. A retry by the same holder with the same ID returns the same jobs, unchanged, while they are still held.  `fencing_enforced` in the response declares that the server checks fencing tokens.
    *
    * If the response is lost, the request is retried automatically.
    *
@@ -505,8 +469,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param worker The worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Concurrent workers with the same principal need different labels.
    * @param leaseSeconds The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60.
    * @param waitSeconds Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
-   * @param maxJobs The maximum number of jobs to claim, 1 to 1000 (100 before 1.10.0). Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.
-   * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
+   * @param maxJobs The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.
+   * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. A retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
@@ -526,7 +490,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Complete a job with an outcome.
    *
-   * Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation (since 1.4.0), the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other queues accept any attestation (before 1.4.0 and since 1.6.0) and report invalid ones in `attestation_faults`.  `fencing_token` makes the call idempotent (since 1.1.0). Retrying an accepted completion with the same worker, token, outcome and attestation returns the stored job and changes nothing.
+   * Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation, the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other queues accept any attestation and report invalid ones in `attestation_faults`.  `fencing_token` makes the call idempotent. Retrying an accepted completion with the same worker, token, outcome and attestation returns the stored job and changes nothing.
    *
    * If the response is lost, the request is retried only if it sets `fencing_token`.
    *
@@ -538,7 +502,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param attestation The attestation, stored byte for byte in the transaction that completes the job. Its content can cause a rejection only if the queue requires attestations.
    * @param logUrl The `http` or `https` URL of the job's log, at most 2048 characters. The server never fetches it.
    * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `failed_precondition` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
-   * @param claimNext If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
+   * @param claimNext If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If `next_job` is absent, call claimJob.
    * @throws LostClaimException when the caller does not hold the job
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
@@ -566,9 +530,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * If the response is lost, the request is retried only if it sets `completions.completion.fencing_token`.
    *
-   * Requires server 1.3.0 or later.
-   *
-   * @param completions The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
+   * @param completions The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
@@ -590,9 +552,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * Counts the jobs that listJobs would return, grouped by `group_by`. Each page scans about 10,000 jobs, newest first, or fewer if the jobs have more than 10,000 distinct labels. Follow `next_page_token` and sum the pages to get totals. To count a whole queue by state in one call, use getQueue.
    *
-   * Requires server 1.7.0 or later.
-   *
-   * @param groupBy The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker`, `label` or, since 1.10.0, `type`. With `label`, a job counts once for each of its labels. Defaults to state.
+   * @param groupBy The field to group by: `state`, `queue`, `outcome`, `error_reason`, `worker`, `label` or `type`. With `label`, a job counts once for each of its labels. Defaults to state.
    * @param queue Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
    * @param state Only jobs in this state, one of `queued`, `claimed`, `succeeded`, `dead`, `cancelled`.
    * @param pageToken The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
@@ -631,7 +591,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Enqueue a job.
    *
-   * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `request_id` makes the call idempotent for 24 hours (since 1.10.0). `unique_key` deduplicates only while a job is unfinished: if such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status 200 and store no job.
+   * Stores a job, which becomes claimable at its `run_at`. A queue is created by its first job, or when updateQueue configures it.  `request_id` makes the call idempotent for 24 hours. `unique_key` deduplicates only while a job is unfinished: if such a job has the same queue and key, the call returns it, regardless of the other fields except `type`. Both return status 200 and store no job.
    *
    * If the response is lost, the request is retried only if it sets `unique_key` or `request_id`.
    *
@@ -644,24 +604,24 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param subjectDigest The digest of the artifact to validate, as `sha256:` followed by 64 lower-case hex digits.
    * @param concurrencyKey A key that limits concurrency, 1 to 256 characters. Jobs in the queue that share the key are claimed one at a time, or up to the queue's `concurrency_limit_per_key`. Jobs that are waiting on their key do not block other jobs.
    * @param traceparent The job's trace, in W3C Trace Context `traceparent` format. If omitted, the request header of that name is used. If the header is also missing, a server that exports traces uses its own trace of the request.
-   * @param labels Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas, double quotes, backslashes and control characters. Before 1.9.0, only `A-Z a-z 0-9 . _ : / @ = + -` were accepted.
+   * @param labels Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas, double quotes, backslashes and control characters.
    * @param retryDelaySeconds The delay in seconds before the second attempt, 1 to 86400. The delay doubles with each further attempt. If omitted, the queue's setting applies (see UpdateQueueRequest).
    * @param retryDelayMaxSeconds The maximum retry delay in seconds, 1 to 86400. Requires `retry_delay_seconds` and must not be less than it. Set both to the same value for a constant delay. If omitted, the maximum is one hour or `retry_delay_seconds`, whichever is greater.
    * @param nonRetryableReasons Comma-separated failure reasons that make the job `dead` immediately, at most 4096 characters. An empty string means none. If omitted, the queue's setting applies.
    * @param name The name by which other jobs in the same enqueueJobs call refer to this job in `after`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Must be unique within the call.
-   * @param after Up to 10000 dependencies (100 before 1.9.0). The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
+   * @param after Up to 10000 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.
    * @param onDependencyFailure The action when a dependency in `after` finishes without passing. `cancel` marks this job `cancelled`, with the reason `dependency_failed` in `last_error`. `keep` leaves it waiting, so that the dependency can be retried. `run` makes it claimable once all dependencies have finished. Defaults to cancel.
    * @param retryJitterPercent The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. If omitted, the queue's setting applies.
    * @param timeoutSeconds How many seconds each attempt may run, 1 to 2592000, counted from its claim. The lease never extends past that deadline. The attempt then ends with the reason `timeout`, and the job is retried as after a failure. If omitted, the queue's setting applies, and without that setting there is no timeout.
    * @param subject The git commit or artifact to validate, in lower-case hex: `gitCommit:` followed by 40 or 64 digits, `sha512:` followed by 128 digits, or `sha256:` followed by 64 digits. A required attestation must name this subject, and also the `subject_digest` if the job has both.
-   * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`, unique within a batch. For 24 hours, the same principal and ID return the original job in its current state, even if it has finished. The other fields, except `traceparent`, must be the same.  A server before 1.10.0 ignores this field and returns the job without it.
-   * @param sequenceKey The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing. `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.  A server before 1.10.0 ignores this field and returns the job without it.
+   * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`, unique within a batch. For 24 hours, the same principal and ID return the original job in its current state, even if it has finished. The other fields, except `traceparent`, must be the same.
+   * @param sequenceKey The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing. `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.
    * @param sequenceMode What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries, whether they pass or not. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
    * @param sequenceVersion The version of the job's input, 0 to 9007199254740991. A version below the highest of the `sequence_key` is rejected with the reason `superseded`, so a late request cannot cancel newer work. The highest version is kept as long as the sequence's last job.
    * @param maxDelaySeconds The longest delay in seconds of a series of jobs that replace each other, 1 to 31536000, counted from the first job's enqueueing. Limits `run_at`, so that constant updates cannot postpone the work forever. Requires the `sequence_mode` `replace`.
-   * @param startBy The deadline for the first claim, by the database clock, in the years 1 to 9999. Within a second after it, a job that was never claimed becomes `dead` with the reason `not_started`. Must not be before `run_at`.  A server before 1.10.0 ignores this field and returns the job without it.
-   * @param delaySeconds How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot be combined with it.  A server before 1.10.0 ignores this field and returns the job without it.
-   * @param type The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.  A server before 1.10.0 ignores this field and returns the job without it.
+   * @param startBy The deadline for the first claim, by the database clock, in the years 1 to 9999. Within a second after it, a job that was never claimed becomes `dead` with the reason `not_started`. Must not be before `run_at`.
+   * @param delaySeconds How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot be combined with it.
+   * @param type The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
@@ -683,7 +643,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Enqueue up to 1,000 jobs atomically.
    *
-   * Stores all of the jobs in one transaction, or none. Returns one job per entry, in request order. `unique_key` works as in enqueueJob and also deduplicates within the batch. Use `name` and `after` to define a dependency graph. The jobs can be in any order, with at most 10,000 `after` entries in total (since 1.7.0). Jobs with one `sequence_key` join their sequence in request order. To make the call idempotent, give every job a `request_id` (since 1.10.0).
+   * Stores all of the jobs in one transaction, or none. Returns one job per entry, in request order. `unique_key` works as in enqueueJob and also deduplicates within the batch. Use `name` and `after` to define a dependency graph. The jobs can be in any order, with at most 10,000 `after` entries in total. Jobs with one `sequence_key` join their sequence in request order. To make the call idempotent, give every job a `request_id`.
    *
    * If the response is lost, the request is retried only if it sets `jobs.unique_key` or `jobs.request_id`.
    *
@@ -720,7 +680,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param retryDelaySeconds Seconds before the job can be claimed again, 0 to 31536000 (one year). If omitted, the retry settings of the job or queue apply. By default, the backoff starts at 1 second and doubles with each used attempt up to 1 hour, and jitter shortens it by up to half.
    * @param terminal If true, the job becomes `dead` even if attempts remain. Defaults to false.
    * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
-   * @param claimNext If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
+   * @param claimNext If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If `next_job` is absent, call claimJob.
    * @throws LostClaimException when the caller does not hold the job
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
@@ -746,9 +706,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * If the response is lost, the request is not retried; read the current state to see whether it took effect.
    *
-   * Requires server 1.3.0 or later.
-   *
-   * @param failures The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
+   * @param failures The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
@@ -766,7 +724,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Get the attestation of a job.
    *
-   * Returns the attestation of the accepted completion, byte for byte, with its original media type. Its SHA-256 is the job's `attestation_digest`. An attestation can have a longer or shorter retention period than its job (since 1.7.0).
+   * Returns the attestation of the accepted completion, byte for byte, with its original media type. Its SHA-256 is the job's `attestation_digest`. An attestation can have a longer or shorter retention period than its job.
    *
    * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
@@ -802,7 +760,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Extend the lease of a claim.
    *
-   * Restarts the claim's lease from the moment the call is applied, and stores the job's progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the lease never extends past the attempt's deadline, and the claim ends there (since 1.9.0).
+   * Restarts the claim's lease from the moment the call is applied, and stores the job's progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets `retry_delay_seconds`. If the job has a `timeout_seconds`, the lease never extends past the attempt's deadline, and the claim ends there.
    *
    * If the response is lost, the request is retried automatically.
    *
@@ -812,7 +770,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param progress Percent complete, 0 to 100. Unchanged if omitted.
    * @param statusMessage A human-readable status, at most 4096 characters. Unchanged if omitted.
    * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
-   * @param omitPayload If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false. Older servers always return the payload.
+   * @param omitPayload If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false.
    * @throws LostClaimException when the caller does not hold the job
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
@@ -839,8 +797,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * If the response is lost, the request is retried automatically.
    *
-   * Requires server 1.3.0 or later.
-   *
    * @param heartbeats The entries, 1 to 100, each for a different job.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
@@ -861,8 +817,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    * List the jobs that a job waits for.
    *
    * Returns one page of the jobs in this job's `after` and of the children that it has waited for, newest first, with their results. A credential restricted to specific queues sees only the jobs in those queues.
-   *
-   * Requires server 1.10.0 or later.
    *
    * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param pageSize The maximum number of jobs per page, 1 to 1000. Pages are shorter if payloads, results or other strings are large. Defaults to 100.
@@ -886,9 +840,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * List the jobs that depend on a job.
    *
-   * Returns one page of the jobs that name this job in `after`, newest first. Since 1.10.0, a parent that has waited for this job is included. A credential restricted to specific queues sees only the dependents in those queues.
-   *
-   * Requires server 1.9.0 or later.
+   * Returns one page of the jobs that name this job in `after`, newest first. A parent that has waited for this job is included. A credential restricted to specific queues sees only the dependents in those queues.
    *
    * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param pageSize The maximum number of jobs per page, 1 to 1000. Pages are shorter if payloads, results or other strings are large. Defaults to 100.
@@ -912,7 +864,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * List jobs, newest first.
    *
-   * Returns one page of jobs, newest first. Follow `next_page_token` until it is absent; new jobs do not shift the pages. A credential restricted to specific queues must set `queue` to one of them.  A job must match all filters. `queue` with `state`, `labels` and the time filters use indexes. So do `worker`, `outcome`, `error_reason` and a `text` of at least 3 characters, if the operator has enabled those indexes. Each page scans at most 10,000 jobs from the most selective index and applies the other filters to them, so a page can be short or empty and still have a `next_page_token`. For a credential restricted to specific queues, `text` is applied without an index (since 1.8.0).
+   * Returns one page of jobs, newest first. Follow `next_page_token` until it is absent; new jobs do not shift the pages. A credential restricted to specific queues must set `queue` to one of them.  A job must match all filters. `queue` with `state`, `labels` and the time filters use indexes. So do `worker`, `outcome`, `error_reason` and a `text` of at least 3 characters, if the operator has enabled those indexes. Each page scans at most 10,000 jobs from the most selective index and applies the other filters to them, so a page can be short or empty and still have a `next_page_token`. For a credential restricted to specific queues, `text` is applied without an index.
    *
    * @param queue Only jobs in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. An unknown queue has no jobs.
    * @param state Only jobs in this state, one of `queued`, `claimed`, `succeeded`, `dead`, `cancelled`.
@@ -953,7 +905,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Release a claim without using an attempt.
    *
-   * Requeues the job, for example when a worker shuts down. With `delay_seconds` (since 1.9.0), the call postpones the job. The attempt does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
+   * Requeues the job, for example when a worker shuts down. With `delay_seconds`, the call postpones the job. The attempt does not count against `max_attempts`. `attempts` keeps its value, because it never decreases.
    *
    * If the response is lost, the request is not retried; read the current state to see whether it took effect.
    *
@@ -985,8 +937,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled.
    *
    * If the response is lost, the request is not retried; read the current state to see whether it took effect.
-   *
-   * Requires server 1.9.0 or later.
    *
    * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
@@ -1028,8 +978,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * If the response is lost, the request is retried automatically.
    *
-   * Requires server 1.5.0 or later.
-   *
    * @param repo The repository that contains the paths, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. The first lease creates the repository.
    * @param paths The files and directories to lease, 1 to 1000, without duplicates. A directory ends in `/`. Each path must be relative, use `/` as its separator and be in Unicode NFC. It is limited to 1024 characters, 1,024 bytes of UTF-8 and 64 segments. Segments must not be empty, `.` or `..`, or contain backslashes or control characters. The total size is limited to 4 MiB, counting each path and each of its parent directories as twice its length plus 64. For example, 1000 paths of 150 characters and 14 segments fit.
    * @param holder The holder label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Concurrent clients with the same principal need different labels.
@@ -1060,8 +1008,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * Returns one page of current and past leases, newest first. A page can have fewer than `page_size` leases if their paths are long. Follow `next_page_token` until it is absent; new leases do not shift the pages.
    *
-   * Requires server 1.5.0 or later.
-   *
    * @param repo Only leases in this repository, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. An unknown repository has none.
    * @param pageSize The maximum number of leases per page, 1 to 1000. Pages are shorter if the entries have many paths. Defaults to 100.
    * @param pageToken The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
@@ -1086,8 +1032,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    * Ends the lease and makes its paths available immediately. The call is idempotent: if the holder has already released the lease, the lease is returned unchanged.
    *
    * If the response is lost, the request is retried automatically.
-   *
-   * Requires server 1.5.0 or later.
    *
    * @param leaseId The `lease_id` returned by acquireLease, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param holder The holder label used to acquire the lease, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
@@ -1116,8 +1060,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * If the response is lost, the request is retried automatically.
    *
-   * Requires server 1.5.0 or later.
-   *
    * @param leaseId The `lease_id` returned by acquireLease, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param holder The holder label used to acquire the lease, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
    * @param fencingToken The `fencing_token` returned by acquireLease, 1 to 9007199254740991. A decimal string is also accepted.
@@ -1145,8 +1087,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    * Stores bytes in the log of the caller's attempt. The call is fenced like a heartbeat, so a stale worker cannot write into its successor's log. It does not extend the lease.  `offset` makes the call idempotent: bytes before the current end of the log are ignored. An offset beyond the end leaves a gap, so a worker can skip output that it cannot upload in time. The server keeps 10 MiB per attempt by default. Beyond that it keeps the start and the end, with a gap between them.
    *
    * If the response is lost, the request is retried automatically.
-   *
-   * Requires server 1.9.0 or later.
    *
    * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param worker The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
@@ -1178,8 +1118,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * Returns up to 1 MiB of an attempt's log from `offset`, without crossing a gap. To continue, pass the response's `attempt` and `next_offset` until `complete` is true. With `wait_seconds`, the call long-polls until there are more bytes or the attempt has ended. An attempt without output has an empty log.  With `Accept: text/plain`, the response is the stored bytes from `offset` to the current end, with a line that marks each gap.
    *
-   * Requires server 1.9.0 or later.
-   *
    * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param attempt The attempt's fencing token, 1 to 4294967295. If omitted, the latest attempt is returned.
    * @param offset How many bytes of output to skip, 0 to 9007199254740991. Defaults to 0.
@@ -1200,7 +1138,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Get a queue.
    *
-   * Returns the queue, its job counts by state and the age of its oldest claimable job. Since 1.2.0 the response also lists the workers that made calls without a fencing token.
+   * Returns the queue, its job counts by state and the age of its oldest claimable job. The response also lists the workers that made calls without a fencing token.
    *
    * @param queue The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
@@ -1216,9 +1154,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Get the recent throughput, backlog and job duration of queues.
    *
-   * Returns statistics for the last hour, day or week, summed over all replicas. They are meant for charts: they can be 10 seconds old, and they omit the work of servers before 1.9.0 and the last 2 seconds of a server that stopped. Retention does not change them.
-   *
-   * Requires server 1.9.0 or later.
+   * Returns statistics for the last hour, day or week, summed over all replicas. They are meant for charts: they can be 10 seconds old, and they omit the last 2 seconds of a server that stopped. Retention does not change them.
    *
    * @param queues A comma-separated list of up to 32 queue names, 1 to 4127 characters in total. An unknown queue has no statistics.
    * @param period `hour` for intervals of 1 minute, `day` for 30 minutes, or `week` for 3 hours. Defaults to hour.
@@ -1257,7 +1193,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Pause, resume or configure a queue.
    *
-   * Atomically updates the specified settings and leaves the others unchanged. A paused queue accepts new jobs but allows no new claims; existing claims continue. Fencing and attestation requirements apply to all subsequent calls. Before you enable them, check `unfenced_calls` and `attestation_faults` (since 1.6.0) to see which workers would be rejected. Setting a requirement creates the queue if it does not exist (since 1.4.0).  A call that pauses the queue or sets a limit waits for in-flight claim requests, so that `depth` includes their jobs. It waits at most 3 seconds, and a claim request that takes longer may still receive jobs (since 1.8.0).
+   * Atomically updates the specified settings and leaves the others unchanged. A paused queue accepts new jobs but allows no new claims; existing claims continue. Fencing and attestation requirements apply to all subsequent calls. Before you enable them, check `unfenced_calls` and `attestation_faults` to see which workers would be rejected. Setting a requirement creates the queue if it does not exist.  A call that pauses the queue or sets a limit waits for in-flight claim requests, so that `depth` includes their jobs. It waits at most 3 seconds, and a claim request that takes longer may still receive jobs.
    *
    * If the response is lost, the request is retried automatically.
    *
@@ -1304,11 +1240,9 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Find passed jobs with the same inputs.
    *
-   * Returns the most recently finished matching job for each query, and nothing for a query without a match. The call changes nothing.  A job matches if it is in the queue, has the outcome `passed`, finished within `max_age_seconds` by the database clock, and still has its attestation. Its statement must have the `input_digest` and the result `PASSED`, name the sandbox `bubblewrap` or `container`, and list only artifacts that are stored. The server must have verified the signature, with a key that has not been revoked since. A signed failure with the same queue and `input_digest` ends the reuse of all earlier jobs. A job that a server before 1.10.0 completed never matches.
+   * Returns the most recently finished matching job for each query, and nothing for a query without a match. The call changes nothing.  A job matches if it is in the queue, has the outcome `passed`, finished within `max_age_seconds` by the database clock, and still has its attestation. Its statement must have the `input_digest` and the result `PASSED`, name the sandbox `bubblewrap` or `container`, and list only artifacts that are stored. The server must have verified the signature, with a key that has not been revoked since. A signed failure with the same queue and `input_digest` ends the reuse of all earlier jobs. A job that was completed without a record for reuse never matches.
    *
    * If the response is lost, the request is retried automatically.
-   *
-   * Requires server 1.10.0 or later.
    *
    * @param queries The inputs to look up, 1 to 1000 of them.
    * @param maxAgeSeconds How many seconds ago a job may have finished, 0 to 2147483647. Defaults to 604800, which is 7 days.
@@ -1334,8 +1268,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * Returns the schedule and its next run times.
    *
-   * Requires server 1.7.0 or later.
-   *
    * @param schedule The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
@@ -1351,8 +1283,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    * List schedules by name.
    *
    * Returns one page of schedules, sorted by name. A credential restricted to specific queues sees only the schedules of those queues.
-   *
-   * Requires server 1.7.0 or later.
    *
    * @param pageSize The maximum number of schedules per page, 1 to 1000. Pages are shorter if payloads are large. Defaults to 100.
    * @param pageToken The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
@@ -1378,8 +1308,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * If the response is lost, the request is not retried; read the current state to see whether it took effect.
    *
-   * Requires server 1.7.0 or later.
-   *
    * @param schedule The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
@@ -1398,8 +1326,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * If the response is lost, the request is not retried; read the current state to see whether it took effect.
    *
-   * Requires server 1.9.0 or later.
-   *
    * @param schedule The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
@@ -1415,15 +1341,13 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Create or update a cron schedule.
    *
-   * Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from the `job` template, however many servers share the database. The job's `run_at` is the scheduled time. If the template has a `unique_key`, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the update changes `job` and the new times do not include that run (since 1.8.0).
+   * Creates a schedule, or updates the specified fields of an existing one. At each time that matches `cron`, one job is enqueued from the `job` template, however many servers share the database. The job's `run_at` is the scheduled time. If the template has a `unique_key`, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the update changes `job` and the new times do not include that run.
    *
    * If the response is lost, the request is retried automatically.
    *
-   * Requires server 1.7.0 or later.
-   *
    * @param schedule The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
-   * @param cron A cron expression of 1 to 256 characters: minute, hour, day of month, month and day of week, for example `30 2 * * 1-5`. If both day fields are restricted, a date needs to match only one of them. A day field is unrestricted only if it is `*`, alone or with a step of 1. Required for a new schedule; otherwise unchanged if omitted.  Since 1.9.0, the macros `@hourly`, `@daily`, `@midnight`, `@weekly`, `@monthly`, `@yearly` and `@annually`, `?` in a day field, and ranges that wrap, such as `FRI-MON`, are accepted and returned as plain cron. The day of month can be `L` (the last day) or `L-2` (two days earlier). The day of week can be `1#2` (the second Monday) or `5L` (the last Friday). Older replicas do not run a schedule with `L` or `#`.
-   * @param timeZone The IANA time zone for `cron`, 1 to 64 characters, for example `Europe/Berlin`. If a daylight saving change skips a run time, the job is enqueued right after the change. If the change repeats a time, a job with a fixed hour is enqueued once. With `*` as the hour, a job is enqueued whenever the local time matches. Defaults to `UTC`. For an existing schedule, unchanged if omitted. Since 1.9.0, the name is accepted in any case and returned in its IANA spelling.
+   * @param cron A cron expression of 1 to 256 characters: minute, hour, day of month, month and day of week, for example `30 2 * * 1-5`. If both day fields are restricted, a date needs to match only one of them. A day field is unrestricted only if it is `*`, alone or with a step of 1. Required for a new schedule; otherwise unchanged if omitted.  The macros `@hourly`, `@daily`, `@midnight`, `@weekly`, `@monthly`, `@yearly` and `@annually`, `?` in a day field, and ranges that wrap, such as `FRI-MON`, are accepted and returned as plain cron. The day of month can be `L` (the last day) or `L-2` (two days earlier). The day of week can be `1#2` (the second Monday) or `5L` (the last Friday).
+   * @param timeZone The IANA time zone for `cron`, 1 to 64 characters, for example `Europe/Berlin`. If a daylight saving change skips a run time, the job is enqueued right after the change. If the change repeats a time, a job with a fixed hour is enqueued once. With `*` as the hour, a job is enqueued whenever the local time matches. Defaults to `UTC`. For an existing schedule, unchanged if omitted. The name is accepted in any case and returned in its IANA spelling.
    * @param job The template for each job, which must not set `run_at`, `name` or `after`, nor `request_id`, `sequence_version`, `max_delay_seconds`, `start_by` or `delay_seconds`. Required for a new schedule; otherwise unchanged if omitted.
    * @param missedRuns The policy for runs that are over a minute late because no server was running. `skip` drops them. `one` enqueues a single job for all of them. `all` enqueues a job for each run missed in the last 24 hours, and at least one. Even with `all`, runs missed before a change to `cron` or `time_zone` produce a single job. Defaults to `one`. For an existing schedule, unchanged if omitted.
    * @param paused True pauses the schedule, and false resumes it at the next scheduled time. Defaults to false. For an existing schedule, unchanged if omitted.
@@ -1449,8 +1373,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    * Returns the step with this name, if it exists, and one page of its children with their results. The call changes nothing, and is fenced like a heartbeat. The holder needs no access to the queues of the children. An existing job that a child's `unique_key` matched is omitted.
    *
    * If the response is lost, the request is retried automatically.
-   *
-   * Requires server 1.10.0 or later.
    *
    * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param worker The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
@@ -1480,8 +1402,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * Returns one page of a job's steps, in the order in which they were first saved.
    *
-   * Requires server 1.10.0 or later.
-   *
    * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param pageSize The maximum number of steps per page, 1 to 1000. Pages are shorter if values are large. Defaults to 100.
    * @param pageToken The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
@@ -1507,8 +1427,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    * Stores a named value with a held job, where later attempts can find it. The first call for a name also enqueues `jobs` as children of the job. With `wait`, the call releases the claim until those children have finished. These changes commit together, and are fenced like a heartbeat.  The call is idempotent. If the step exists, the call enqueues nothing and returns the stored step; only a higher `revision` overwrites the value. A job can have 1,000 steps, 1 MiB of values and 25,000 children.
    *
    * If the response is lost, the request is retried automatically.
-   *
-   * Requires server 1.10.0 or later.
    *
    * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param worker The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
@@ -1542,8 +1460,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * Returns the webhook with its delivery position and last delivery error.
    *
-   * Requires server 1.7.0 or later.
-   *
    * @param webhook The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
@@ -1559,8 +1475,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    * List webhooks by name.
    *
    * Returns one page of webhooks. A credential restricted to specific queues sees only the webhooks of those queues. A webhook URL can be a secret, so the `read` scope is not sufficient.
-   *
-   * Requires server 1.7.0 or later.
    *
    * @param pageSize The maximum number of webhooks per page, 1 to 1000. Defaults to 100.
    * @param pageToken The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
@@ -1586,8 +1500,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * If the response is lost, the request is not retried; read the current state to see whether it took effect.
    *
-   * Requires server 1.7.0 or later.
-   *
    * @param webhook The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
@@ -1605,8 +1517,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    * Creates a webhook, or updates the specified fields of an existing one. Each event is sent as a JSON POST, `{\"type\": kind, \"timestamp\": at, \"data\": AuditEvent}`, signed according to Standard Webhooks. Events are delivered in order, one at a time and at least once. Every delivery of an event has the same `webhook-id`.  If the receiver does not return 2xx within the server's timeout, 10 seconds by default, the event is retried and later events wait. The delay starts at one second and doubles up to an hour. `Retry-After` can extend the delay, also up to an hour. Status 410 pauses the webhook. Redirects are not followed. Any call to this operation cancels the current delay.
    *
    * If the response is lost, the request is retried automatically.
-   *
-   * Requires server 1.7.0 or later.
    *
    * @param webhook The name of a webhook, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
    * @param url The https URL that receives events, 1 to 2048 characters, without user information. The server must allow the host with `--webhook-host`. Private addresses and plain http are allowed only within a `--webhook-network`.
@@ -1634,8 +1544,6 @@ open class Operations internal constructor(internal val transport: Transport) {
    * List recently seen workers.
    *
    * Returns one page of the workers that have contacted any replica in the last 10 minutes or that hold a claim, sorted by holder name. Idle workers are included. A credential restricted to specific queues sees only the workers of those queues.
-   *
-   * Requires server 1.9.0 or later.
    *
    * @param queue Only workers that claim from this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
    * @param pageSize The maximum number of workers per page, 1 to 1000. Defaults to 100.

@@ -26,7 +26,7 @@ interface GatesApi {
     /**
      * GET v1/gates/{gate_id}
      * Get a gate and its decision
-     * Returns the state of each check, and the decision that &#x60;agwp gate&#x60; makes from the same jobs. If jobs have the labels of &#x60;agwp gate&#x60; but no gate was created, as with a command before 1.10.0, the oldest job of each name defines a check.
+     * Returns the state of each check, and the decision that &#x60;agwp gate&#x60; makes from the same jobs. If jobs have the labels of &#x60;agwp gate&#x60; but no gate was created, the oldest job of each name defines a check.
      * Responses:
      *  - 200: The gate and its decision.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.

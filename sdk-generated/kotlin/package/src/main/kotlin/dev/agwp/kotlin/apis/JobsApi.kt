@@ -55,7 +55,7 @@ interface JobsApi {
     /**
      * POST v1/jobs/claim
      * Claim jobs for a worker
-     * Claims up to &#x60;max_jobs&#x60; jobs from the specified queues, by highest &#x60;priority&#x60; and then oldest &#x60;run_at&#x60;. A job is claimable if it is queued and its &#x60;run_at&#x60; has passed, or if it is claimed and its lease has expired. A claim sets the holder, starts a lease and increments &#x60;attempts&#x60;, which is the claim&#39;s fencing token. A job has only one current claim, however many servers share the database.  With &#x60;wait_seconds&#x60;, the call long-polls for a job and returns an empty list if none arrives. Set the client timeout higher than &#x60;wait_seconds&#x60;. Paused and unknown queues return no jobs.  &#x60;request_id&#x60; makes the call idempotent. A retry by the same holder with the same ID returns the same jobs, unchanged, while they are still held.  &#x60;fencing_enforced&#x60; in the response distinguishes a server that checks fencing tokens from an older server that ignores them.
+     * Claims up to &#x60;max_jobs&#x60; jobs from the specified queues, by highest &#x60;priority&#x60; and then oldest &#x60;run_at&#x60;. A job is claimable if it is queued and its &#x60;run_at&#x60; has passed, or if it is claimed and its lease has expired. A claim sets the holder, starts a lease and increments &#x60;attempts&#x60;, which is the claim&#39;s fencing token. A job has only one current claim, however many servers share the database.  With &#x60;wait_seconds&#x60;, the call long-polls for a job and returns an empty list if none arrives. Set the client timeout higher than &#x60;wait_seconds&#x60;. Paused and unknown queues return no jobs.  &#x60;request_id&#x60; makes the call idempotent. A retry by the same holder with the same ID returns the same jobs, unchanged, while they are still held.  &#x60;fencing_enforced&#x60; in the response declares that the server checks fencing tokens.
      * Responses:
      *  - 200: The claimed jobs, or an empty list if none was claimable within `wait_seconds`.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
@@ -69,7 +69,7 @@ interface JobsApi {
     /**
      * POST v1/jobs/{job_id}/complete
      * Complete a job with an outcome
-     * Marks the job &#x60;succeeded&#x60;, which means that the validation ran to completion. &#x60;outcome&#x60; records whether it passed or failed. The attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation (since 1.4.0), the server rejects one that does not match its media type or that describes something else (&#x60;attestation_mismatch&#x60;). Other queues accept any attestation (before 1.4.0 and since 1.6.0) and report invalid ones in &#x60;attestation_faults&#x60;.  &#x60;fencing_token&#x60; makes the call idempotent (since 1.1.0). Retrying an accepted completion with the same worker, token, outcome and attestation returns the stored job and changes nothing.
+     * Marks the job &#x60;succeeded&#x60;, which means that the validation ran to completion. &#x60;outcome&#x60; records whether it passed or failed. The attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation, the server rejects one that does not match its media type or that describes something else (&#x60;attestation_mismatch&#x60;). Other queues accept any attestation and report invalid ones in &#x60;attestation_faults&#x60;.  &#x60;fencing_token&#x60; makes the call idempotent. Retrying an accepted completion with the same worker, token, outcome and attestation returns the stored job and changes nothing.
      * Responses:
      *  - 200: The state of the job after the call.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
@@ -103,7 +103,7 @@ interface JobsApi {
      *  - 200: A page of counts.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
      *
-     * @param groupBy The field to group by: &#x60;state&#x60;, &#x60;queue&#x60;, &#x60;outcome&#x60;, &#x60;error_reason&#x60;, &#x60;worker&#x60;, &#x60;label&#x60; or, since 1.10.0, &#x60;type&#x60;. With &#x60;label&#x60;, a job counts once for each of its labels. Defaults to state.  (optional)
+     * @param groupBy The field to group by: &#x60;state&#x60;, &#x60;queue&#x60;, &#x60;outcome&#x60;, &#x60;error_reason&#x60;, &#x60;worker&#x60;, &#x60;label&#x60; or &#x60;type&#x60;. With &#x60;label&#x60;, a job counts once for each of its labels. Defaults to state.  (optional)
      * @param queue Only jobs in this queue, 1 to 128 characters of &#x60;A-Z a-z 0-9 . _ : -&#x60;. An unknown queue has no jobs. (optional)
      * @param state Only jobs in this state, one of &#x60;queued&#x60;, &#x60;claimed&#x60;, &#x60;succeeded&#x60;, &#x60;dead&#x60;, &#x60;cancelled&#x60;. (optional)
      * @param pageToken The &#x60;next_page_token&#x60; from the previous page, 1 to 256 characters. Omit it to get the first page. (optional)
@@ -136,7 +136,7 @@ interface JobsApi {
     /**
      * POST v1/jobs
      * Enqueue a job
-     * Stores a job, which becomes claimable at its &#x60;run_at&#x60;. A queue is created by its first job, or when updateQueue configures it.  &#x60;request_id&#x60; makes the call idempotent for 24 hours (since 1.10.0). &#x60;unique_key&#x60; deduplicates only while a job is unfinished: if such a job has the same queue and key, the call returns it, regardless of the other fields except &#x60;type&#x60;. Both return status 200 and store no job.
+     * Stores a job, which becomes claimable at its &#x60;run_at&#x60;. A queue is created by its first job, or when updateQueue configures it.  &#x60;request_id&#x60; makes the call idempotent for 24 hours. &#x60;unique_key&#x60; deduplicates only while a job is unfinished: if such a job has the same queue and key, the call returns it, regardless of the other fields except &#x60;type&#x60;. Both return status 200 and store no job.
      * Responses:
      *  - 200: The job of this `request_id`, or the existing unfinished job with this `unique_key`.
      *  - 201: The job was stored.
@@ -151,7 +151,7 @@ interface JobsApi {
     /**
      * POST v1/jobs/batch
      * Enqueue up to 1,000 jobs atomically
-     * Stores all of the jobs in one transaction, or none. Returns one job per entry, in request order. &#x60;unique_key&#x60; works as in enqueueJob and also deduplicates within the batch. Use &#x60;name&#x60; and &#x60;after&#x60; to define a dependency graph. The jobs can be in any order, with at most 10,000 &#x60;after&#x60; entries in total (since 1.7.0). Jobs with one &#x60;sequence_key&#x60; join their sequence in request order. To make the call idempotent, give every job a &#x60;request_id&#x60; (since 1.10.0).
+     * Stores all of the jobs in one transaction, or none. Returns one job per entry, in request order. &#x60;unique_key&#x60; works as in enqueueJob and also deduplicates within the batch. Use &#x60;name&#x60; and &#x60;after&#x60; to define a dependency graph. The jobs can be in any order, with at most 10,000 &#x60;after&#x60; entries in total. Jobs with one &#x60;sequence_key&#x60; join their sequence in request order. To make the call idempotent, give every job a &#x60;request_id&#x60;.
      * Responses:
      *  - 201: All jobs are stored.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
@@ -194,7 +194,7 @@ interface JobsApi {
     /**
      * GET v1/jobs/{job_id}/attestation
      * Get the attestation of a job
-     * Returns the attestation of the accepted completion, byte for byte, with its original media type. Its SHA-256 is the job&#39;s &#x60;attestation_digest&#x60;. An attestation can have a longer or shorter retention period than its job (since 1.7.0).
+     * Returns the attestation of the accepted completion, byte for byte, with its original media type. Its SHA-256 is the job&#39;s &#x60;attestation_digest&#x60;. An attestation can have a longer or shorter retention period than its job.
      * Responses:
      *  - 200: The stored bytes.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
@@ -227,7 +227,7 @@ interface JobsApi {
     /**
      * POST v1/jobs/{job_id}/heartbeat
      * Extend the lease of a claim
-     * Restarts the claim&#39;s lease from the moment the call is applied, and stores the job&#39;s progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets &#x60;retry_delay_seconds&#x60;. If the job has a &#x60;timeout_seconds&#x60;, the lease never extends past the attempt&#39;s deadline, and the claim ends there (since 1.9.0).
+     * Restarts the claim&#39;s lease from the moment the call is applied, and stores the job&#39;s progress. The holder can still extend an expired lease if no other worker has claimed the job. There are two exceptions, in which the claim ends as soon as its lease expires: on the last attempt, and when the job or its queue sets &#x60;retry_delay_seconds&#x60;. If the job has a &#x60;timeout_seconds&#x60;, the lease never extends past the attempt&#39;s deadline, and the claim ends there.
      * Responses:
      *  - 200: The state of the job after the call.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
@@ -272,7 +272,7 @@ interface JobsApi {
     /**
      * GET v1/jobs/{job_id}/dependents
      * List the jobs that depend on a job
-     * Returns one page of the jobs that name this job in &#x60;after&#x60;, newest first. Since 1.10.0, a parent that has waited for this job is included. A credential restricted to specific queues sees only the dependents in those queues.
+     * Returns one page of the jobs that name this job in &#x60;after&#x60;, newest first. A parent that has waited for this job is included. A credential restricted to specific queues sees only the dependents in those queues.
      * Responses:
      *  - 200: A page of jobs.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
@@ -288,7 +288,7 @@ interface JobsApi {
     /**
      * GET v1/jobs
      * List jobs, newest first
-     * Returns one page of jobs, newest first. Follow &#x60;next_page_token&#x60; until it is absent; new jobs do not shift the pages. A credential restricted to specific queues must set &#x60;queue&#x60; to one of them.  A job must match all filters. &#x60;queue&#x60; with &#x60;state&#x60;, &#x60;labels&#x60; and the time filters use indexes. So do &#x60;worker&#x60;, &#x60;outcome&#x60;, &#x60;error_reason&#x60; and a &#x60;text&#x60; of at least 3 characters, if the operator has enabled those indexes. Each page scans at most 10,000 jobs from the most selective index and applies the other filters to them, so a page can be short or empty and still have a &#x60;next_page_token&#x60;. For a credential restricted to specific queues, &#x60;text&#x60; is applied without an index (since 1.8.0).
+     * Returns one page of jobs, newest first. Follow &#x60;next_page_token&#x60; until it is absent; new jobs do not shift the pages. A credential restricted to specific queues must set &#x60;queue&#x60; to one of them.  A job must match all filters. &#x60;queue&#x60; with &#x60;state&#x60;, &#x60;labels&#x60; and the time filters use indexes. So do &#x60;worker&#x60;, &#x60;outcome&#x60;, &#x60;error_reason&#x60; and a &#x60;text&#x60; of at least 3 characters, if the operator has enabled those indexes. Each page scans at most 10,000 jobs from the most selective index and applies the other filters to them, so a page can be short or empty and still have a &#x60;next_page_token&#x60;. For a credential restricted to specific queues, &#x60;text&#x60; is applied without an index.
      * Responses:
      *  - 200: A page of jobs.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
@@ -326,7 +326,7 @@ interface JobsApi {
     /**
      * POST v1/jobs/{job_id}/release
      * Release a claim without using an attempt
-     * Requeues the job, for example when a worker shuts down. With &#x60;delay_seconds&#x60; (since 1.9.0), the call postpones the job. The attempt does not count against &#x60;max_attempts&#x60;. &#x60;attempts&#x60; keeps its value, because it never decreases.
+     * Requeues the job, for example when a worker shuts down. With &#x60;delay_seconds&#x60;, the call postpones the job. The attempt does not count against &#x60;max_attempts&#x60;. &#x60;attempts&#x60; keeps its value, because it never decreases.
      * Responses:
      *  - 200: The state of the job after the call.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.

@@ -12,7 +12,7 @@ interface QueuesApi {
     /**
      * GET v1/queues/{queue}
      * Get a queue
-     * Returns the queue, its job counts by state and the age of its oldest claimable job. Since 1.2.0 the response also lists the workers that made calls without a fencing token.
+     * Returns the queue, its job counts by state and the age of its oldest claimable job. The response also lists the workers that made calls without a fencing token.
      * Responses:
      *  - 200: The state of the queue after the call.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
@@ -26,7 +26,7 @@ interface QueuesApi {
     /**
      * GET v1/queue-history
      * Get the recent throughput, backlog and job duration of queues
-     * Returns statistics for the last hour, day or week, summed over all replicas. They are meant for charts: they can be 10 seconds old, and they omit the work of servers before 1.9.0 and the last 2 seconds of a server that stopped. Retention does not change them.
+     * Returns statistics for the last hour, day or week, summed over all replicas. They are meant for charts: they can be 10 seconds old, and they omit the last 2 seconds of a server that stopped. Retention does not change them.
      * Responses:
      *  - 200: The statistics of the requested queues.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.
@@ -56,7 +56,7 @@ interface QueuesApi {
     /**
      * PATCH v1/queues/{queue}
      * Pause, resume or configure a queue
-     * Atomically updates the specified settings and leaves the others unchanged. A paused queue accepts new jobs but allows no new claims; existing claims continue. Fencing and attestation requirements apply to all subsequent calls. Before you enable them, check &#x60;unfenced_calls&#x60; and &#x60;attestation_faults&#x60; (since 1.6.0) to see which workers would be rejected. Setting a requirement creates the queue if it does not exist (since 1.4.0).  A call that pauses the queue or sets a limit waits for in-flight claim requests, so that &#x60;depth&#x60; includes their jobs. It waits at most 3 seconds, and a claim request that takes longer may still receive jobs (since 1.8.0).
+     * Atomically updates the specified settings and leaves the others unchanged. A paused queue accepts new jobs but allows no new claims; existing claims continue. Fencing and attestation requirements apply to all subsequent calls. Before you enable them, check &#x60;unfenced_calls&#x60; and &#x60;attestation_faults&#x60; to see which workers would be rejected. Setting a requirement creates the queue if it does not exist.  A call that pauses the queue or sets a limit waits for in-flight claim requests, so that &#x60;depth&#x60; includes their jobs. It waits at most 3 seconds, and a claim request that takes longer may still receive jobs.
      * Responses:
      *  - 200: The state of the queue after the call.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.

@@ -70,7 +70,7 @@ interface SchedulesApi {
     /**
      * PATCH v1/schedules/{schedule}
      * Create or update a cron schedule
-     * Creates a schedule, or updates the specified fields of an existing one. At each time that matches &#x60;cron&#x60;, one job is enqueued from the &#x60;job&#x60; template, however many servers share the database. The job&#39;s &#x60;run_at&#x60; is the scheduled time. If the template has a &#x60;unique_key&#x60;, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the update changes &#x60;job&#x60; and the new times do not include that run (since 1.8.0).
+     * Creates a schedule, or updates the specified fields of an existing one. At each time that matches &#x60;cron&#x60;, one job is enqueued from the &#x60;job&#x60; template, however many servers share the database. The job&#39;s &#x60;run_at&#x60; is the scheduled time. If the template has a &#x60;unique_key&#x60;, no job is enqueued while the previous one is unfinished. A run that is due but not yet enqueued is skipped if the update changes &#x60;job&#x60; and the new times do not include that run.
      * Responses:
      *  - 200: The state of the schedule after the call, or before it was removed.
      *  - 0: The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401), `permission_denied` (403), `not_found` (404), `method_not_allowed` (405), `not_acceptable` (406), `already_exists` (409), `failed_precondition` (409), `payload_too_large` (413), `unsupported_media_type` (415), `resource_exhausted` (429), `internal` (500) or `unavailable` (503). After `internal`, `unavailable` or a lost connection, the call may or may not have been applied.

@@ -45,7 +45,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param dryRun If true, counts the matching jobs and changes nothing. Defaults to false.
  * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
  * @param state Only jobs in this state, 1 to 16 characters. Must be a state that `change` applies to, such as `dead` for `retry`.
- * @param type Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. A server before 1.10.0 rejects this field in JSON, but ignores it in Protobuf and changes the jobs of every type.
+ * @param type Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
  */
 data class ChangeJobsRequest(
     /* The action. `cancel` cancels queued and claimed jobs. `retry` requeues dead and cancelled jobs. `release` requeues claimed jobs without using an attempt. `move` sets the `priority` and `run_at` of queued jobs.  */
@@ -113,7 +113,7 @@ data class ChangeJobsRequest(
     @get:JsonProperty("state")
     val state: kotlin.String? = null,
 
-    /* Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. A server before 1.10.0 rejects this field in JSON, but ignores it in Protobuf and changes the jobs of every type.  */
+    /* Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.  */
     @param:JsonProperty("type")
     @get:JsonProperty("type")
     val type: kotlin.String? = null

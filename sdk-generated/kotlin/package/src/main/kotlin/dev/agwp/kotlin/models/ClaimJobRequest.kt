@@ -35,8 +35,8 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param worker The worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Concurrent workers with the same principal need different labels.
  * @param leaseSeconds The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60.
  * @param waitSeconds Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
- * @param maxJobs The maximum number of jobs to claim, 1 to 1000 (100 before 1.10.0). Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.
- * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
+ * @param maxJobs The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.
+ * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. A retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
  */
 data class ClaimJobRequest(
     /* The queues to claim from: 1 to 32 names, each 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Their order does not matter.  */
@@ -59,12 +59,12 @@ data class ClaimJobRequest(
     @get:JsonProperty("wait_seconds")
     val waitSeconds: kotlin.Int? = null,
 
-    /* The maximum number of jobs to claim, 1 to 1000 (100 before 1.10.0). Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.  */
+    /* The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.  */
     @param:JsonProperty("max_jobs")
     @get:JsonProperty("max_jobs")
     val maxJobs: kotlin.Int? = null,
 
-    /* An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. Since 1.8.0 a retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.  */
+    /* An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. A retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.  */
     @param:JsonProperty("request_id")
     @get:JsonProperty("request_id")
     val requestId: kotlin.String? = null

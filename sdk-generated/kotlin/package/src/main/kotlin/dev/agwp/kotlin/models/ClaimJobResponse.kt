@@ -33,7 +33,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * The result of a claim request.
  *
  * @param jobs The claimed jobs in claim order, at most `max_jobs`; empty when nothing was claimable.
- * @param fencingEnforced True if the server checks every `fencing_token` that it receives. Servers before 1.2.0 omit this field, and 1.0.0 ignores the token.
+ * @param fencingEnforced True if the server checks every `fencing_token` that it receives. A server that omits this field may ignore the token.
  */
 data class ClaimJobResponse(
     /* The claimed jobs in claim order, at most `max_jobs`; empty when nothing was claimable. */
@@ -41,7 +41,7 @@ data class ClaimJobResponse(
     @get:JsonProperty("jobs")
     val jobs: kotlin.collections.List<Job>,
 
-    /* True if the server checks every `fencing_token` that it receives. Servers before 1.2.0 omit this field, and 1.0.0 ignores the token.  */
+    /* True if the server checks every `fencing_token` that it receives. A server that omits this field may ignore the token.  */
     @param:JsonProperty("fencing_enforced")
     @get:JsonProperty("fencing_enforced")
     val fencingEnforced: kotlin.Boolean? = null

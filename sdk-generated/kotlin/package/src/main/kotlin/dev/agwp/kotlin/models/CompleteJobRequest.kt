@@ -41,7 +41,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param attestation The attestation, stored byte for byte in the transaction that completes the job. Its content can cause a rejection only if the queue requires attestations.
  * @param logUrl The `http` or `https` URL of the job's log, at most 2048 characters. The server never fetches it.
  * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `failed_precondition` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
- * @param claimNext If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
+ * @param claimNext If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If `next_job` is absent, call claimJob.
  */
 data class CompleteJobRequest(
     /* The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. */
@@ -79,7 +79,7 @@ data class CompleteJobRequest(
     @get:JsonProperty("fencing_token")
     val fencingToken: kotlin.Long? = null,
 
-    /* If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.  */
+    /* If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If `next_job` is absent, call claimJob.  */
     @param:JsonProperty("claim_next")
     @get:JsonProperty("claim_next")
     val claimNext: ClaimNext? = null

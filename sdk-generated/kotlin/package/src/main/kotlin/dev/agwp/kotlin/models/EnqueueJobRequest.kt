@@ -42,24 +42,24 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param subjectDigest The digest of the artifact to validate, as `sha256:` followed by 64 lower-case hex digits.
  * @param concurrencyKey A key that limits concurrency, 1 to 256 characters. Jobs in the queue that share the key are claimed one at a time, or up to the queue's `concurrency_limit_per_key`. Jobs that are waiting on their key do not block other jobs.
  * @param traceparent The job's trace, in W3C Trace Context `traceparent` format. If omitted, the request header of that name is used. If the header is also missing, a server that exports traces uses its own trace of the request.
- * @param labels Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas, double quotes, backslashes and control characters. Before 1.9.0, only `A-Z a-z 0-9 . _ : / @ = + -` were accepted.
+ * @param labels Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas, double quotes, backslashes and control characters.
  * @param retryDelaySeconds The delay in seconds before the second attempt, 1 to 86400. The delay doubles with each further attempt. If omitted, the queue's setting applies (see UpdateQueueRequest).
  * @param retryDelayMaxSeconds The maximum retry delay in seconds, 1 to 86400. Requires `retry_delay_seconds` and must not be less than it. Set both to the same value for a constant delay. If omitted, the maximum is one hour or `retry_delay_seconds`, whichever is greater.
  * @param nonRetryableReasons Comma-separated failure reasons that make the job `dead` immediately, at most 4096 characters. An empty string means none. If omitted, the queue's setting applies.
  * @param name The name by which other jobs in the same enqueueJobs call refer to this job in `after`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Must be unique within the call.
- * @param after Up to 10000 dependencies (100 before 1.9.0). The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.
+ * @param after Up to 10000 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.
  * @param onDependencyFailure The action when a dependency in `after` finishes without passing. `cancel` marks this job `cancelled`, with the reason `dependency_failed` in `last_error`. `keep` leaves it waiting, so that the dependency can be retried. `run` makes it claimable once all dependencies have finished. Defaults to cancel.
  * @param retryJitterPercent The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. If omitted, the queue's setting applies.
  * @param timeoutSeconds How many seconds each attempt may run, 1 to 2592000, counted from its claim. The lease never extends past that deadline. The attempt then ends with the reason `timeout`, and the job is retried as after a failure. If omitted, the queue's setting applies, and without that setting there is no timeout.
  * @param subject The git commit or artifact to validate, in lower-case hex: `gitCommit:` followed by 40 or 64 digits, `sha512:` followed by 128 digits, or `sha256:` followed by 64 digits. A required attestation must name this subject, and also the `subject_digest` if the job has both.
- * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`, unique within a batch. For 24 hours, the same principal and ID return the original job in its current state, even if it has finished. The other fields, except `traceparent`, must be the same.  A server before 1.10.0 ignores this field and returns the job without it.
- * @param sequenceKey The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing. `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.  A server before 1.10.0 ignores this field and returns the job without it.
+ * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`, unique within a batch. For 24 hours, the same principal and ID return the original job in its current state, even if it has finished. The other fields, except `traceparent`, must be the same.
+ * @param sequenceKey The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing. `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.
  * @param sequenceMode What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries, whether they pass or not. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
  * @param sequenceVersion The version of the job's input, 0 to 9007199254740991. A version below the highest of the `sequence_key` is rejected with the reason `superseded`, so a late request cannot cancel newer work. The highest version is kept as long as the sequence's last job.
  * @param maxDelaySeconds The longest delay in seconds of a series of jobs that replace each other, 1 to 31536000, counted from the first job's enqueueing. Limits `run_at`, so that constant updates cannot postpone the work forever. Requires the `sequence_mode` `replace`.
- * @param startBy The deadline for the first claim, by the database clock, in the years 1 to 9999. Within a second after it, a job that was never claimed becomes `dead` with the reason `not_started`. Must not be before `run_at`.  A server before 1.10.0 ignores this field and returns the job without it.
- * @param delaySeconds How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot be combined with it.  A server before 1.10.0 ignores this field and returns the job without it.
- * @param type The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.  A server before 1.10.0 ignores this field and returns the job without it.
+ * @param startBy The deadline for the first claim, by the database clock, in the years 1 to 9999. Within a second after it, a job that was never claimed becomes `dead` with the reason `not_started`. Must not be before `run_at`.
+ * @param delaySeconds How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot be combined with it.
+ * @param type The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
  */
 data class EnqueueJobRequest(
     /* The destination queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. */
@@ -107,7 +107,7 @@ data class EnqueueJobRequest(
     @get:JsonProperty("traceparent")
     val traceparent: kotlin.String? = null,
 
-    /* Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas, double quotes, backslashes and control characters. Before 1.9.0, only `A-Z a-z 0-9 . _ : / @ = + -` were accepted.  */
+    /* Up to 16 labels for filtering with listJobs, such as `commit=9f86d08` or `nightly`. Each is 1 to 128 characters, without commas, double quotes, backslashes and control characters.  */
     @param:JsonProperty("labels")
     @get:JsonProperty("labels")
     val labels: kotlin.collections.List<kotlin.String>? = null,
@@ -132,7 +132,7 @@ data class EnqueueJobRequest(
     @get:JsonProperty("name")
     val name: kotlin.String? = null,
 
-    /* Up to 10000 dependencies (100 before 1.9.0). The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  A server before 1.7.0 ignores this field, makes the job claimable immediately and returns it without `after`.  */
+    /* Up to 10000 dependencies. The job stays `queued` and cannot be claimed until all of them have succeeded with the outcome `passed`. Each entry is the `job_id` of a stored job or the `name` of a job in the same call, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Unknown jobs and cycles are rejected.  */
     @param:JsonProperty("after")
     @get:JsonProperty("after")
     val after: kotlin.collections.List<kotlin.String>? = null,
@@ -157,12 +157,12 @@ data class EnqueueJobRequest(
     @get:JsonProperty("subject")
     val subject: kotlin.String? = null,
 
-    /* An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`, unique within a batch. For 24 hours, the same principal and ID return the original job in its current state, even if it has finished. The other fields, except `traceparent`, must be the same.  A server before 1.10.0 ignores this field and returns the job without it.  */
+    /* An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`, unique within a batch. For 24 hours, the same principal and ID return the original job in its current state, even if it has finished. The other fields, except `traceparent`, must be the same.  */
     @param:JsonProperty("request_id")
     @get:JsonProperty("request_id")
     val requestId: kotlin.String? = null,
 
-    /* The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing. `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.  A server before 1.10.0 ignores this field and returns the job without it.  */
+    /* The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing. `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.  */
     @param:JsonProperty("sequence_key")
     @get:JsonProperty("sequence_key")
     val sequenceKey: kotlin.String? = null,
@@ -182,17 +182,17 @@ data class EnqueueJobRequest(
     @get:JsonProperty("max_delay_seconds")
     val maxDelaySeconds: kotlin.Int? = null,
 
-    /* The deadline for the first claim, by the database clock, in the years 1 to 9999. Within a second after it, a job that was never claimed becomes `dead` with the reason `not_started`. Must not be before `run_at`.  A server before 1.10.0 ignores this field and returns the job without it.  */
+    /* The deadline for the first claim, by the database clock, in the years 1 to 9999. Within a second after it, a job that was never claimed becomes `dead` with the reason `not_started`. Must not be before `run_at`.  */
     @param:JsonProperty("start_by")
     @get:JsonProperty("start_by")
     val startBy: java.time.OffsetDateTime? = null,
 
-    /* How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot be combined with it.  A server before 1.10.0 ignores this field and returns the job without it.  */
+    /* How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot be combined with it.  */
     @param:JsonProperty("delay_seconds")
     @get:JsonProperty("delay_seconds")
     val delaySeconds: kotlin.Int? = null,
 
-    /* The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.  A server before 1.10.0 ignores this field and returns the job without it.  */
+    /* The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.  */
     @param:JsonProperty("type")
     @get:JsonProperty("type")
     val type: kotlin.String? = null

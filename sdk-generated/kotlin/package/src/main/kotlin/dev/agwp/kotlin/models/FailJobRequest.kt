@@ -38,7 +38,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param retryDelaySeconds Seconds before the job can be claimed again, 0 to 31536000 (one year). If omitted, the retry settings of the job or queue apply. By default, the backoff starts at 1 second and doubles with each used attempt up to 1 hour, and jitter shortens it by up to half.
  * @param terminal If true, the job becomes `dead` even if attempts remain. Defaults to false.
  * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
- * @param claimNext If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.
+ * @param claimNext If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If `next_job` is absent, call claimJob.
  */
 data class FailJobRequest(
     /* The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. */
@@ -71,7 +71,7 @@ data class FailJobRequest(
     @get:JsonProperty("fencing_token")
     val fencingToken: kotlin.Long? = null,
 
-    /* If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. Servers before 1.3.0 ignore this field. If `next_job` is absent, call claimJob.  */
+    /* If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If `next_job` is absent, call claimJob.  */
     @param:JsonProperty("claim_next")
     @get:JsonProperty("claim_next")
     val claimNext: ClaimNext? = null

@@ -32,10 +32,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
 /**
  * A batch of failed attempts.
  *
- * @param failures The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`.
+ * @param failures The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
  */
 data class FailJobsRequest(
-    /* The entries, 1 to 1000 (100 before 1.10.0), each for a different job. At most 100 may have `claim_next`. */
+    /* The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`. */
     @param:JsonProperty("failures")
     @get:JsonProperty("failures")
     val failures: kotlin.collections.List<JobFailure>

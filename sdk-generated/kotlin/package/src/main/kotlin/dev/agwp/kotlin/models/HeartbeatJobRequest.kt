@@ -36,7 +36,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param progress Percent complete, 0 to 100. Unchanged if omitted.
  * @param statusMessage A human-readable status, at most 4096 characters. Unchanged if omitted.
  * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
- * @param omitPayload If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false. Older servers always return the payload.
+ * @param omitPayload If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false.
  */
 data class HeartbeatJobRequest(
     /* The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. */
@@ -64,7 +64,7 @@ data class HeartbeatJobRequest(
     @get:JsonProperty("fencing_token")
     val fencingToken: kotlin.Long? = null,
 
-    /* If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false. Older servers always return the payload.  */
+    /* If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false.  */
     @param:JsonProperty("omit_payload")
     @get:JsonProperty("omit_payload")
     val omitPayload: kotlin.Boolean? = null

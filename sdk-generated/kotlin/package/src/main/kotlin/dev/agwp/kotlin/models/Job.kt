@@ -58,9 +58,9 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param nextJob The job claimed by `claim_next`. Present only in the response to a call with `claim_next`, and only if a job was claimable. The other fields describe the original job before that claim. A failed job with no retry delay can be its own next job.
  * @param attestationKeyId The ID of the key that signed the stored attestation: `sha256:<64 lower-case hex digits>` of the public key (DER SubjectPublicKeyInfo). The server verified the signature on completion, against the keys of the holder's principal. Absent if the attestation is not signed with such a key, or is not a Statement about this job, its subjects and this claim.
  * @param concurrencyKey Jobs in the queue that share this key are claimed one at a time, or up to the queue's per-key limit.
- * @param waitingFor Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). Since 1.10.0, `sequence` means that an earlier job of the `sequence_key` has not finished, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
+ * @param waitingFor Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
  * @param traceparent The trace in which the job was enqueued, in W3C Trace Context `traceparent` format. A worker that continues this trace appears in the same trace as the producer.
- * @param claimedAt When the most recent claim started. Absent if the job was never claimed, or if a server before 1.7.0 granted that claim.
+ * @param claimedAt When the most recent claim started. Absent if the job was never claimed, or if the time was not recorded.
  * @param labels The labels set by the producer, for filtering with listJobs.
  * @param retryDelaySeconds The delay in seconds before the second attempt. Absent if the queue's setting applies.
  * @param retryDelayMaxSeconds The maximum retry delay in seconds. Absent if the producer did not set it.
@@ -216,7 +216,7 @@ data class Job(
     @get:JsonProperty("concurrency_key")
     val concurrencyKey: kotlin.String? = null,
 
-    /* Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). Since 1.10.0, `sequence` means that an earlier job of the `sequence_key` has not finished, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.  */
+    /* Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.  */
     @param:JsonProperty("waiting_for")
     @get:JsonProperty("waiting_for")
     val waitingFor: kotlin.String? = null,
@@ -226,7 +226,7 @@ data class Job(
     @get:JsonProperty("traceparent")
     val traceparent: kotlin.String? = null,
 
-    /* When the most recent claim started. Absent if the job was never claimed, or if a server before 1.7.0 granted that claim. */
+    /* When the most recent claim started. Absent if the job was never claimed, or if the time was not recorded. */
     @param:JsonProperty("claimed_at")
     @get:JsonProperty("claimed_at")
     val claimedAt: java.time.OffsetDateTime? = null,
