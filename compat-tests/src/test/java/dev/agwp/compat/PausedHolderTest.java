@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.AgwpException;
 import dev.agwp.sdk.FileLease;
+import dev.agwp.sdk.Queries.ListIntegrationsQuery;
 import dev.agwp.sdk.model.IntegrateRequest;
 import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.testing.CiTier;
@@ -66,7 +67,7 @@ final class PausedHolderTest {
     // It learns it too, and its command is stopped.
     assertThat(paused.waitFor(60, TimeUnit.SECONDS)).isTrue();
     assertThat(paused.exitValue()).isEqualTo(76);
-    assertThat(client.listIntegrations("r", null, null).getIntegrations()).hasSize(1);
+    assertThat(client.listIntegrations(new ListIntegrationsQuery().repo("r")).getIntegrations()).hasSize(1);
   }
 
   private void pausedHolder() throws IOException, InterruptedException {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.JobState;
+import dev.agwp.sdk.Queries.ListAuditEventsQuery;
 import dev.agwp.sdk.Queries.ListJobsQuery;
 import dev.agwp.sdk.model.AuditEvent;
 import dev.agwp.sdk.model.Job;
@@ -126,7 +127,8 @@ final class StepsEndToEndTest {
   /** Returns the job's audit events, which are listed only after the server has sealed them. */
   private static List<AuditEvent> sealedHistory(AgwpClient client, String jobId) {
     return await().atMost(Duration.ofSeconds(30)).until(
-        () -> client.listAuditEvents(null, 1000).stream().filter(event -> jobId.equals(event.getJobId())).toList(),
+        () -> client.listAuditEvents(new ListAuditEventsQuery().limit(1000)).getEvents().stream()
+            .filter(event -> jobId.equals(event.getJobId())).toList(),
         events -> events.stream().anyMatch(event -> event.getKind().equals("job_completed")));
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.agwp.sdk.AgwpClient;
+import dev.agwp.sdk.Queries.ListJobsQuery;
 import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
@@ -57,7 +58,7 @@ final class DjangoTest {
       String output = bash(environment(postgres, server), ". .venv/bin/activate\n" + readmeBlock("Run", "sh"));
 
       assertThat(output).isEqualTo(readmeBlock("Run", "text"));
-      assertThat(client.listJobs("default", null, null, null).getJobs()).extracting(job -> job.getState() + " " + job.getAttempts())
+      assertThat(client.listJobs(new ListJobsQuery().queue("default")).getJobs()).extracting(job -> job.getState() + " " + job.getAttempts())
           .containsExactly("succeeded 1");
     }
   }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import dev.agwp.sdk.AgwpClient;
+import dev.agwp.sdk.Queries.ListJobsQuery;
 import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.testing.CiTier;
 import java.io.IOException;
@@ -83,7 +84,7 @@ final class ReadmeInstallTest {
           "DEPENDENCY", readme.mavenDependency(), "MAVEN_OPTS", tools.tool().equals("mvn") ? isolatedMavenOptions(directory) : ""), script);
 
       assertThat(output).contains(readme.output());
-      assertThat(client.listJobs("greetings", null, null, null).getJobs())
+      assertThat(client.listJobs(new ListJobsQuery().queue("greetings")).getJobs())
           .extracting(job -> job.getState() + " " + job.getType() + " " + job.getResult())
           .containsExactly("succeeded greet {value=Hello, Ada}");
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.sdk.AgwpClient;
+import dev.agwp.sdk.Queries.ListJobsQuery;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.testing.CiTier;
@@ -87,7 +88,7 @@ final class SpringBootSampleTest {
       try {
         awaitOutput(shop, "Placed an order of 1999 cents");
         assertThat(log).content().contains("Rolled back an order of 250000 cents");
-        assertThat(client.listJobs("billing", null, null, null).getJobs()).as("jobs before the relay runs").isEmpty();
+        assertThat(client.listJobs(new ListJobsQuery().queue("billing")).getJobs()).as("jobs before the relay runs").isEmpty();
 
         String relay = "agwp-server() { java -XX:TieredStopAtLevel=1 -jar \"$CHECKOUT/server/target/agwp-server.jar\" \"$@\"; }\n" + command("relay");
         assertThat(bash(project, Map.of("AGWP_SERVER", server.uri().toString(), "DATABASE", database), relay))
@@ -99,7 +100,7 @@ final class SpringBootSampleTest {
         shop.destroyForcibly();
       }
 
-      List<Job> jobs = client.listJobs("billing", null, null, null).getJobs();
+      List<Job> jobs = client.listJobs(new ListJobsQuery().queue("billing")).getJobs();
       assertThat(jobs).extracting(job -> job.getType() + " " + job.getState() + " " + job.getAttempts()).containsExactly("write-invoice succeeded 1");
       assertThat(log).content().containsOnlyOnce("Wrote an invoice");
       assertThat(column(postgres, "select cents from orders")).containsExactly("1999");

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import dev.agwp.sdk.Queries.ListAuditEventsQuery;
+import dev.agwp.sdk.Queries.ListJobsQuery;
 import dev.agwp.sdk.model.AuditEvent;
 import dev.agwp.sdk.model.ClaimJobRequest;
 import dev.agwp.sdk.model.ClaimNext;
@@ -82,13 +84,14 @@ final class AgwpClientTest {
       assertThat(client.completeJob(job.getJobId(), completion).getOutcome()).isEqualTo("passed");
       assertThat(client.getAttestation(job.getJobId())).containsExactly(1, 2);
       assertThat(client.getJob(job.getJobId()).getResult()).containsEntry("x", 1);
-      assertThat(client.listJobs(queue, JobState.SUCCEEDED, 10, null).getJobs()).hasSize(1);
-      assertThat(client.listQueues(null, null).getQueues()).hasSize(2);
+      assertThat(client.listJobs(new ListJobsQuery().queue(queue).state(JobState.SUCCEEDED).pageSize(10)).getJobs()).hasSize(1);
+      assertThat(client.listQueues().getQueues()).hasSize(2);
       assertThat(client.updateQueue(queue, new UpdateQueueRequest().paused(true)).getPaused()).isTrue();
       assertThat(client.getQueue(queue).getPaused()).isTrue();
       await().until(() -> client.getAuditHead().getSeq() > 0);
-      assertThat(client.listAuditEvents(0L, 1)).extracting(AuditEvent::getKind).containsExactly("job_enqueued");
-      Job other = client.listJobs("other", null, null, null).getJobs().get(0);
+      assertThat(client.listAuditEvents(new ListAuditEventsQuery().after(0L).limit(1)).getEvents()).extracting(AuditEvent::getKind)
+          .containsExactly("job_enqueued");
+      Job other = client.listJobs(new ListJobsQuery().queue("other")).getJobs().get(0);
       assertThat(client.cancelJob(other.getJobId()).getState()).isEqualTo(JobState.CANCELLED);
     }
   }
@@ -204,7 +207,7 @@ final class AgwpClientTest {
     assertThat(claimed).singleElement().extracting(Job::getJobId).isEqualTo(job.getJobId());
     assertThat(claimed.get(0).getAttempts()).isEqualTo(1);
     assertThat(proxy.count("/claim")).isEqualTo(2);
-    assertThat(client.listJobs(queue, JobState.CLAIMED, null, null).getJobs()).hasSize(1);
+    assertThat(client.listJobs(new ListJobsQuery().queue(queue).state(JobState.CLAIMED)).getJobs()).hasSize(1);
   }
 
   @Test
@@ -238,7 +241,7 @@ final class AgwpClientTest {
     client.enqueueJob(new EnqueueJobRequest().queue(queue).uniqueKey("k"));
 
     assertThat(proxy.count("POST /v1/jobs ")).isEqualTo(3);
-    assertThat(client.listJobs(queue, null, null, null).getJobs()).hasSize(2);
+    assertThat(client.listJobs(new ListJobsQuery().queue(queue)).getJobs()).hasSize(2);
   }
 
   @Test

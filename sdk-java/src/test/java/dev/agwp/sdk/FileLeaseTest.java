@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import dev.agwp.sdk.Queries.ListIntegrationsQuery;
+import dev.agwp.sdk.Queries.ListLeasesQuery;
 import dev.agwp.sdk.model.IntegrateRequest;
 import dev.agwp.sdk.model.Integration;
 import dev.agwp.sdk.model.Lease;
@@ -301,7 +303,7 @@ final class FileLeaseTest {
 
       assertThat(integration.getSequence()).isEqualTo(1);
       assertThat(client.getIntegration(integration.getIntegrationId())).isEqualTo(integration);
-      assertThat(client.listIntegrations(repo, null, null).getIntegrations()).containsExactly(integration);
+      assertThat(client.listIntegrations(new ListIntegrationsQuery().repo(repo)).getIntegrations()).containsExactly(integration);
     }
   }
 
@@ -392,6 +394,6 @@ final class FileLeaseTest {
   }
 
   private Lease stored() {
-    return client.listLeases(repo, null, null).getLeases().get(0);
+    return client.listLeases(new ListLeasesQuery().repo(repo)).getLeases().get(0);
   }
 }

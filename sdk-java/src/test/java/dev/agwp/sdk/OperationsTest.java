@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.sdk.Queries.GetJobQuery;
 import dev.agwp.sdk.Queries.ListAuditEventsQuery;
 import dev.agwp.sdk.Queries.ListJobsQuery;
+import dev.agwp.sdk.Queries.ListLeasesQuery;
 import dev.agwp.sdk.internal.ApiClient;
 import dev.agwp.sdk.internal.ApiException;
 import dev.agwp.sdk.internal.JobsApi;
@@ -163,7 +164,7 @@ final class OperationsTest {
     try (RecordingServer server = new RecordingServer(seen -> new Answer(200, answer));
         AgwpClient reader = AgwpClient.builder(server.uri()).triesMax(1).build()) {
       assertThatThrownBy(() -> reader.getJob("j1")).isInstanceOf(NoAnswerException.class).hasMessageContaining("returned an invalid API response");
-      assertThatThrownBy(() -> reader.listLeases("r", null, null)).isInstanceOf(NoAnswerException.class);
+      assertThatThrownBy(() -> reader.listLeases(new ListLeasesQuery().repo("r"))).isInstanceOf(NoAnswerException.class);
     }
   }
 

@@ -234,8 +234,8 @@ final class TokenTest {
         "--tls-key", authority.key().toString());
         AgwpClient trusting = AgwpClient.builder(server.uri()).caFile(authority.ca()).build();
         AgwpClient other = AgwpClient.builder(server.uri()).triesMax(1).build()) {
-      assertThat(trusting.listQueues(null, null).getQueues()).isEmpty();
-      assertThatThrownBy(() -> other.listQueues(null, null)).isInstanceOf(NoAnswerException.class);
+      assertThat(trusting.listQueues().getQueues()).isEmpty();
+      assertThatThrownBy(other::listQueues).isInstanceOf(NoAnswerException.class);
     }
     assertThatThrownBy(() -> AgwpClient.builder(URI.create("https://agwp.test."))).hasMessageContaining("must not end with a dot");
     URI server = URI.create("https://127.0.0.1:1");

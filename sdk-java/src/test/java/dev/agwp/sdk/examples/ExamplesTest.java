@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.JobState;
 import dev.agwp.sdk.Outcome;
+import dev.agwp.sdk.Queries.ListLeasesQuery;
 import dev.agwp.sdk.Worker;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Integration;
@@ -50,7 +51,7 @@ final class ExamplesTest {
       Integration integration = LeaseExample.change(server.uri(), "sha256:" + "ab".repeat(32));
 
       assertThat(client.getJob(integration.getJobId()).getSubjectDigest()).isEqualTo(integration.getChangeDigest());
-      assertThat(client.listLeases("acme/site", null, null).getLeases().get(0).getState()).isEqualTo("released");
+      assertThat(client.listLeases(new ListLeasesQuery().repo("acme/site")).getLeases().get(0).getState()).isEqualTo("released");
     }
   }
 

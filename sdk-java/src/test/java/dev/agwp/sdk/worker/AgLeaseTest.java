@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.FileLease;
+import dev.agwp.sdk.Queries.ListLeasesQuery;
 import dev.agwp.sdk.model.AcquireLeaseRequest;
 import dev.agwp.sdk.model.Lease;
 import dev.agwp.sdk.model.ReleaseLeaseRequest;
@@ -180,7 +181,7 @@ final class AgLeaseTest {
 
     assertThat(refused.status()).isEqualTo(2);
     assertThat(refused.output()).contains("LC_ALL=C.UTF-8");
-    assertThat(client.listLeases(repo, null, null).getLeases()).isEmpty();
+    assertThat(client.listLeases(new ListLeasesQuery().repo(repo)).getLeases()).isEmpty();
 
     command.environment().put("LC_ALL", "C.UTF-8");
     assertThat(Command.run(command).status()).isZero();
@@ -286,7 +287,7 @@ final class AgLeaseTest {
     assertThat(Command.run(command).output().strip()).isEqualTo("got none and a lease");
 
     try (AgwpClient reader = AgwpClient.builder(server).token(token).build()) {
-      assertThat(reader.listLeases(repo, null, null).getLeases().get(0).getHolder()).isEqualTo("ci|alice");
+      assertThat(reader.listLeases(new ListLeasesQuery().repo(repo)).getLeases().get(0).getHolder()).isEqualTo("ci|alice");
     }
   }
 
@@ -361,7 +362,7 @@ final class AgLeaseTest {
   }
 
   private Lease stored() {
-    return client.listLeases(repo, null, null).getLeases().get(0);
+    return client.listLeases(new ListLeasesQuery().repo(repo)).getLeases().get(0);
   }
 
   private Finished lease(String... args) throws IOException {

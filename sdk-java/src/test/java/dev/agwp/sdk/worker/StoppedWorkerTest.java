@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.JobState;
+import dev.agwp.sdk.Queries.ListLeasesQuery;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.model.Lease;
@@ -167,7 +168,7 @@ final class StoppedWorkerTest {
       leasing.complete(worker);
 
       assertEndsWith(143);
-      assertThat(client.listLeases(queue, null, null).getLeases()).singleElement().returns("released", Lease::getState);
+      assertThat(client.listLeases(new ListLeasesQuery().repo(queue)).getLeases()).singleElement().returns("released", Lease::getState);
       assertThat(folder.resolve("begun")).doesNotExist();
       assertThat(proxy.seen().get(1).body()).as("what may be given a lease that nobody hears of").containsPattern("\"ttl_seconds\":1\\b");
     }
