@@ -20,6 +20,7 @@ class Call(Generic[A]):
     """One call.
 
     Attributes:
+        operation: the ``operationId`` in the contract.
         answer: the message to read the answer as, or ``bytes`` for the answer as it came.
         path: with the names of parameters in braces; the other parameters are the query.
         repeat: whether it may be repeated when the server may have done it, or the field that must be given for that. None: a read may.
@@ -29,6 +30,7 @@ class Call(Generic[A]):
         tries_max: how often it is tried in all. None: the client's.
     """
 
+    operation: str
     answer: Type[A]
     method: str
     path: str

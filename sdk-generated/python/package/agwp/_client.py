@@ -54,7 +54,7 @@ class Client(Operations):
             False, and ``ValueError`` for such a server.
         ca_file: a PEM file with the certificates of the authorities to trust for https, and no others. Defaults to those of the system.
         idempotent_enqueue: give each enqueued job a random ``request_id``, unless the job has one, and therefore retry an enqueue after a lost
-            response. Every replica of the server must run 1.10.0 or later; an older one would create the job again. Defaults to False.
+            response. Defaults to False.
     """
 
     _passes_proxies_by = False

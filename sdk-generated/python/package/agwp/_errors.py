@@ -6,6 +6,8 @@ import re
 from dataclasses import dataclass
 from typing import Any, Dict, List, Optional, Sequence, Tuple, Type, cast
 
+SERVER_TOO_OLD = "server_too_old"
+
 
 @dataclass(frozen=True)
 class FieldError:
@@ -27,8 +29,8 @@ class AgwpError(Exception):
             ``job_ended``, ``job_cancelled``, or ``attestation_required``, ``attestation_unsigned``, ``attestation_invalid`` or
             ``attestation_mismatch``. Of leases and integrations: ``unknown_lease``, ``lease_held``, ``not_holder``,
             ``stale_fencing_token``, ``lease_released``, ``lease_expired``, ``unknown_integration`` or ``stale_base``. Of all of them:
-            ``removed``. Of any call: ``slow_body``. Later releases may add some. None where none of them is why, and from servers before
-            1.2.0.
+            ``removed``. Of any call: ``slow_body``, or ``server_too_old`` if the call needs a newer server. Later releases may add some.
+            None where none of them is why.
         status: the HTTP status, 400 to 599; 0 when no answer came, and 200 for one call of many, which is refused within an answer.
         field_errors: the fields at fault; empty where no field is.
         request_id: what the server's log calls this request; None when no answer came, and for one call of many.
@@ -97,6 +99,8 @@ def is_loss(reason: Optional[str]) -> bool:
 
 def may_pass(error: AgwpError) -> bool:
     """Whether the same call may be answered later: no answer came, the call came too slowly, or the server was in trouble or had too much to do."""
+    if error.reason == SERVER_TOO_OLD:
+        return False
     return error.status in (0, 408, 429) or error.status >= 500 or error.reason == "slow_body"
 
 
@@ -118,14 +122,14 @@ class NoAnswer(AgwpError):
 
 
 class UnfencedServer(RuntimeError):
-    """A worker that requires fencing met a server that does not say it checks fencing tokens: one before release 1.2.0.
+    """A worker that requires fencing met a server that does not say it checks fencing tokens.
 
     What it gave was handed back. Upgrade the servers, all of them, before the workers require it.
     """
 
     def __init__(self) -> None:
         super().__init__(
-            "the server does not say that it checks fencing tokens (fencing_enforced), as servers do from release 1.2.0 on; "
+            "the server does not say that it checks fencing tokens (fencing_enforced); "
             "what it gave was handed back. Upgrade the server, or work without require_fencing"
         )
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import base64
 import json
-import pprint
 import uuid
 from dataclasses import is_dataclass
 from datetime import date, datetime, time
@@ -49,10 +48,6 @@ class Message(BaseModel):
     def to_json(self) -> str:
         """The message in JSON. Raises ``ValueError`` when a payload holds what JSON cannot say."""
         return json_of(in_json(self))
-
-    def to_str(self) -> str:
-        """All fields, for people."""
-        return pprint.pformat(self.model_dump())
 
 
 class Answer(Message):

@@ -17,14 +17,9 @@ TEXT_CHARS_MAX = 4096
 _ANY_LABEL = "-"
 
 
-def text_chars(text: str) -> int:
-    """How long a server before 1.8.0 finds a text: it counts UTF-16 units, so a character outside the basic plane is two."""
-    return len(text.encode("utf-16-le", "replace")) // 2
-
-
 def cut(text: str) -> str:
     """The beginning of a text that nobody measured, as much of it as the contract takes."""
-    return text.replace("\0", "\ufffd").encode("utf-16-le", "replace")[: 2 * TEXT_CHARS_MAX].decode("utf-16-le", "ignore")
+    return text[:TEXT_CHARS_MAX].replace("\0", "\ufffd").encode("utf-8", "replace").decode()
 
 
 class Outcome:
@@ -95,7 +90,7 @@ class Outcome:
         """Releases the job without using up an attempt. The listener receives ``released``.
 
         Args:
-            delay_seconds: until the job can be claimed again, 0 to 2592000 (30 days). A server before 1.9.0 ignores the delay.
+            delay_seconds: until the job can be claimed again, 0 to 2592000 (30 days).
         """
         outcome = cls(None, None)
         outcome._release = ReleaseJobRequest(worker=_ANY_LABEL, delay_seconds=delay_seconds)

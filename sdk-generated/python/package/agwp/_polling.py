@@ -9,7 +9,7 @@ from agwp._throttle import UNREACHABLE, ThrottledWarning
 
 # Proxies commonly close a request after 30 or 60 seconds.
 _WAIT_SECONDS_MAX = 20
-# A server before 1.7.0 responds immediately.
+# A server can respond early, for example when it shuts down.
 _INTERVAL_SECONDS_MIN = 1.0
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import errno
-import json
 import os
 import random
 import ssl
@@ -18,9 +17,10 @@ from urllib3.exceptions import ConnectTimeoutError, HTTPError, NewConnectionErro
 from agwp import __version__
 from agwp._call import Call, positive
 from agwp._connection import Alarms, Breaker, call_within
-from agwp._enqueueing import Enqueueing, jobs_in
+from agwp._enqueueing import jobs_in, prepare_enqueue
 from agwp._errors import AccessRefused, AgwpError, LostClaim, NoAnswer, field_errors_in, is_loss, is_page_of_proxy, retry_after, with_retry_after
 from agwp._pools import pools_for
+from agwp._server_version import Response, ServerVersionCheck
 from agwp._token import Bearer, NoToken, forget_variables
 
 if TYPE_CHECKING:
@@ -79,7 +79,8 @@ class Transport:
         self._connect_timeout = connect_timeout
         self._request_timeout = request_timeout
         self._tries_max = tries_max
-        self._enqueueing = Enqueueing(idempotent_enqueue)
+        self._idempotent_enqueue = idempotent_enqueue
+        self._version = ServerVersionCheck()
         self._closed = threading.Event()
         self._pools: Callable[[], urllib3.PoolManager] = lambda: pools_for(server, authorities, direct)
         self._of_process = _OfProcess(os.getpid(), Alarms(), self._pools())
@@ -107,8 +108,7 @@ class Transport:
         # Before the first try: what cannot be written is the caller's error, and no answer that did not come.
         parameters = {} if call.parameters is None else in_json(call.parameters)
         sent = None if call.body is None else to_send(call.body)
-        jobs = jobs_in(call, sent)
-        repeat = self._enqueueing.prepare(jobs) or call.may_repeat(sent)
+        repeat = prepare_enqueue(jobs_in(call, sent), self._idempotent_enqueue) or call.may_repeat(sent)
         body = None if sent is None else json_of(sent).encode()
         within = self._request_timeout if call.timeout is None else positive("timeout", call.timeout)
         if call.waits is not None:
@@ -120,8 +120,6 @@ class Transport:
             tries += 1
             try:
                 answer = self._read(call.answer, self._try(call, _target(call.path, parameters), body, within, breaker))
-                if jobs:
-                    self._enqueueing.check_echo(jobs, answer)
                 if isinstance(answer, Page):
                     follow_by(answer, lambda following: self._page_after(call, following, breaker))
                 return answer
@@ -145,9 +143,27 @@ class Transport:
         return page
 
     def _try(self, call: Call[Any], target: str, body: Optional[bytes], within: float, breaker: Optional[Breaker]) -> bytes:
+        def probe() -> Optional[Response]:
+            try:
+                return self._send("GET", "/", "application/json", None, min(within, self._request_timeout), breaker)
+            except _Failed:
+                return None
+
+        self._version.before(call, probe)
+        response = self._send(call.method, target, "*/*" if call.answer is bytes else "application/json", body, within, breaker)
+        self._version.after(call, response, probe)
+        if 200 <= response.status < 300:
+            return response.body
+        if response.status < 400:
+            raise _Failed(NoAnswer(f"{self._server} returned an invalid API response: status {response.status}{_CHECK_THE_URL}"))
+        problem = with_retry_after(self._problem(response), _seconds_asked(response))
+        # With 429 the server says that it did nothing; before a 503, or the 502 or 504 of a proxy, its database may have committed.
+        raise _Failed(problem, not_done=response.status == 429, maybe_done=response.status in (502, 503, 504))
+
+    def _send(self, method: str, target: str, accept: str, body: Optional[bytes], within: float, breaker: Optional[Breaker]) -> Response:
         # Each address of a name gets that time, and one that is dead must leave some for the next.
         timeout = urllib3.Timeout(connect=min(self._connect_timeout, within, max(within / 2, _CONNECT_SECONDS_MIN)), read=within)
-        headers = {**self._headers, "Accept": "*/*" if call.answer is bytes else "application/json"}
+        headers = {**self._headers, "Accept": accept}
         if body is not None:
             headers["Content-Type"] = "application/json"
         try:
@@ -156,9 +172,7 @@ class Transport:
             raise _Failed(NoAnswer(f"not sent to {self._server}: {none}")) from none
         with call_within(within, self.alarms, breaker) as underway:
             try:
-                response = self._own().connections.request(
-                    call.method, self._server + target, body=body, headers=headers, timeout=timeout, redirect=False
-                )
+                response = self._own().connections.request(method, self._server + target, body=body, headers=headers, timeout=timeout, redirect=False)
                 content: bytes = response.data
             except (HTTPError, OSError) as failure:
                 # A connection that never was carried nothing to the server.
@@ -171,13 +185,7 @@ class Transport:
         if response.status < 300 and not content and not _says_it_is_empty(response):
             # To http.client the end of the connection is an end of the headers too.
             raise _Failed(NoAnswer(f"no response from {self._server}: {_BROKE}"), maybe_done=True)
-        if 200 <= response.status < 300:
-            return content
-        if response.status < 400:
-            raise _Failed(NoAnswer(f"{self._server} returned an invalid API response: status {response.status}{_CHECK_THE_URL}"))
-        problem = with_retry_after(self._problem(response, content), _seconds_asked(response))
-        # With 429 the server says that it did nothing; before a 503, or the 502 or 504 of a proxy, its database may have committed.
-        raise _Failed(problem, not_done=response.status == 429, maybe_done=response.status in (502, 503, 504))
+        return Response(response.status, response.headers, content)
 
     def _read(self, answer: Type[A], body: bytes) -> A:
         from agwp._message import read_json
@@ -190,8 +198,8 @@ class Transport:
             error = NoAnswer(f"{self._server} returned an invalid API response: {unreadable}{_CHECK_THE_URL}")
             raise _Failed(error) from unreadable
 
-    def _problem(self, response: Any, body: bytes) -> AgwpError:
-        problem = _object_in(body)
+    def _problem(self, response: Response) -> AgwpError:
+        problem = response.json_object()
         code, reason = problem.get("code"), problem.get("reason")
         kind = AccessRefused if response.status in (401, 403) else AgwpError
         return kind(
@@ -219,15 +227,6 @@ def _says_it_is_empty(response: Any) -> bool:
     return bool(response.status == 204 or response.chunked or response.headers.get("Content-Length") == "0")
 
 
-def _object_in(body: bytes) -> Dict[str, Any]:
-    # A proxy on the way may answer with a page of its own, so nothing is taken for granted.
-    try:
-        said = json.loads(body)
-    except (ValueError, RecursionError):
-        return {}
-    return cast(Dict[str, Any], said) if isinstance(said, dict) else {}
-
-
 def _target(path: str, parameters: Dict[str, Any]) -> str:
     """The path with its parameters in it, and the others as its query."""
     query = {name: value for name, value in parameters.items() if "{" + name + "}" not in path}
@@ -252,7 +251,7 @@ def _lost_claim(error: AgwpError) -> AgwpError:
     )
 
 
-def _seconds_asked(response: Any) -> float:
+def _seconds_asked(response: Response) -> float:
     asked = response.headers.get("Retry-After", "")
     return min(float(asked), _PAUSE_SECONDS_MAX) if asked.isascii() and asked.isdigit() else 0.0
 

@@ -29,7 +29,7 @@ class TestServer:
 
     It is the jar that the environment variable ``AGWP_SERVER_JAR`` names, run by the Java of ``JAVA_HOME`` or the ``PATH``; else the program
     ``agwp-server`` on the ``PATH``. A start takes seconds, so let tests share one, each with queues of its own. Use it in a ``with`` statement,
-    which closes it; else it is closed when Python ends. Where Python is killed a server of 1.8.0 or later stops by itself, and its folder stays.
+    which closes it; else it is closed when Python ends. Where Python is killed the server stops by itself, and its folder stays.
     The server inherits no ``AGWP_*`` or ``OTEL_*`` variable.
 
     Args:

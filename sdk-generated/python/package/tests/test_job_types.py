@@ -17,7 +17,7 @@ import agwp
 from agwp import Outcome
 from agwp.testing import AsyncRecordingClient, HandlerRun, RecordingClient, claimed_job, run_async_handler, run_handler
 from pydantic import BaseModel, Field, SecretStr
-from support import JOB, SERVER, Stub, a_queue, answer
+from support import JOB, SERVER, a_queue
 
 
 @dataclass
@@ -87,11 +87,6 @@ class RoutingTest(unittest.TestCase):
             with self.subTest(message), self.assertRaisesRegex(ValueError, message):
                 action()
         self.assertEqual("product", json.loads(PRODUCT.with_result(int).outbox_json(PAIR))["type"])
-
-    def test_the_client_warns_if_the_server_ignores_the_type(self) -> None:
-        with Stub(answer(201, JOB)) as stub, agwp.Client(stub.url) as client, self.assertLogs("agwp") as logs:
-            client.enqueue(PRODUCT, PAIR)
-        self.assertEqual(["WARNING:agwp:the server ignored the type of job j1; upgrade every replica to 1.10.0 or later"], logs.output)
 
     def test_a_child_in_a_test_has_its_type(self) -> None:
         job = claimed_job(UNNAMED, PAIR, children={"parts": [{"result": {"value": 14}}]})

@@ -19,9 +19,6 @@ class SurfaceTest(unittest.TestCase):
     def test_version_matches_the_installed_distribution(self) -> None:
         self.assertEqual(importlib.metadata.version("agwp"), agwp.__version__)
 
-    def test_an_enum_is_read_from_json(self) -> None:
-        self.assertIs(agwp.JobOutcome.PASSED, agwp.JobOutcome.from_json('"passed"'))
-
     def test_a_name_that_is_none_is_an_error(self) -> None:
         with self.assertRaises(AttributeError):
             agwp.Clinet  # type: ignore[attr-defined]

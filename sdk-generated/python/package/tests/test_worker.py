@@ -502,7 +502,7 @@ class WorkerTest(unittest.TestCase):
         handler = Slow()
         with Running(self.client, self.queue, handler):
             eventually(lambda: handler.jobs)
-            for percent, message in ((-1, None), (101, None), (1, "x" * 4097), (1, "\U0001f600" * 2049)):
+            for percent, message in ((-1, None), (101, None), (1, "x" * 4097), (1, "\U0001f600" * 4097)):
                 with self.subTest(percent), self.assertRaises(ValueError):
                     handler.jobs[0].progress(percent, message)
 

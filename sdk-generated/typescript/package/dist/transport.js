@@ -3,7 +3,9 @@
 import { AccessRefused, AgwpError, isPageOfProxy, LostClaim, NoAnswer } from './errors.js';
 import { parseJson, writeJson } from './json.js';
 import { pause } from './pause.js';
+import { objectIn } from './reply.js';
 import { querystring } from './runtime.js';
+import { ServerVersionCheck } from './server-version.js';
 const FIRST_PAUSE_MS = 100;
 const PAUSE_MS_MAX = 10_000;
 const TOO_MANY_REQUESTS = 429;
@@ -35,6 +37,7 @@ export class Transport {
     base;
     bearer;
     send;
+    #version = new ServerVersionCheck();
     constructor(base, bearer, send = fetchOfRuntime()) {
         this.base = base;
         this.bearer = bearer;
@@ -73,6 +76,19 @@ export class Transport {
         }
     }
     async once(request, sent, headers, plan) {
+        const probe = async () => {
+            const root = await this.exchange({ method: 'GET', path: '/', headers: {} }, null, { Accept: 'application/json' }, plan);
+            return root instanceof Failed ? undefined : root;
+        };
+        await this.#version.before(plan.operation, request, probe);
+        const reply = await this.exchange(request, sent, headers, plan);
+        if (reply instanceof Failed) {
+            return reply;
+        }
+        await this.#version.after(plan.operation, request, reply, probe);
+        return reply.status >= OK && reply.status < REDIRECT ? reply : this.refused(reply, plan);
+    }
+    async exchange(request, sent, headers, plan) {
         const query = querystring(request.query ?? {});
         const stop = new AbortController();
         const timer = setTimeout(() => stop.abort(new Error('the request timed out')), plan.timeoutMs);
@@ -96,7 +112,7 @@ export class Transport {
                 signal: stop.signal,
             });
             const body = new Uint8Array(await response.arrayBuffer());
-            return response.status >= OK && response.status < REDIRECT ? { headers: response.headers, body } : this.refused(response, body, plan);
+            return { status: response.status, headers: response.headers, body, crossOrigin: response.type === 'cors' };
         }
         catch (noAnswer) {
             if (authorization === undefined) {
@@ -111,12 +127,12 @@ export class Transport {
             plan.signal?.removeEventListener('abort', abort);
         }
     }
-    refused(response, body, plan) {
+    refused(response, plan) {
         const status = response.status;
         if (status < ERROR) {
             return new Failed(new NoAnswer(`${this.base} returned an invalid API response: status ${status}${CHECK_THE_URL}`), 'never');
         }
-        const problem = objectIn(body);
+        const problem = objectIn(response.body);
         const reason = textIn(problem, 'reason');
         const requestId = response.headers.get('X-Request-Id');
         const refusal = {
@@ -167,15 +183,6 @@ export function isLoss(reason) {
 function retryAfterMs(headers) {
     const seconds = headers.get('Retry-After') ?? '';
     return /^\d+$/.test(seconds) ? Math.min(PAUSE_MS_MAX, Number(seconds) * 1000) : 0;
-}
-function objectIn(body) {
-    try {
-        const json = parseJson(new TextDecoder().decode(body));
-        return typeof json === 'object' && json !== null ? json : {};
-    }
-    catch {
-        return {};
-    }
 }
 export function textIn(problem, field) {
     const value = problem[field];

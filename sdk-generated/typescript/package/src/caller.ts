@@ -1,6 +1,6 @@
 import type { CallOptions, Paged, StoredAttestation } from './call.js';
 import { camelCase, checked, integer, positiveSeconds } from './check.js';
-import { Enqueueing, jobsIn } from './enqueueing.js';
+import { prepareEnqueue } from './enqueueing.js';
 import { NoAnswer } from './errors.js';
 import { checkedMessage } from './requests.js';
 import type { Fields, Shape } from './requests.js';
@@ -47,10 +47,10 @@ export interface Paging {
 export class Caller {
   readonly #transport: Transport;
   readonly #limits: Limits;
-  readonly #enqueueing: Enqueueing;
+  readonly #idempotentEnqueue: boolean;
 
   constructor(transport: Transport, limits: Partial<Limits>, idempotentEnqueue = false) {
-    this.#enqueueing = new Enqueueing(idempotentEnqueue);
+    this.#idempotentEnqueue = idempotentEnqueue;
     this.#transport = transport;
     this.#limits = limitsOf(limits, LIMITS_DEFAULT);
   }
@@ -60,7 +60,6 @@ export class Caller {
     return this.#transport.json(request, plan, (json) => {
       const response = read(json);
       requireFirstField(SHAPES[call.response], response as Fields);
-      this.#enqueueing.checkEcho(jobsIn(call.name, request.body), jobsIn(call.name, json as Fields));
       return response;
     });
   }
@@ -101,7 +100,8 @@ export class Caller {
     const request = await call.request({ ...query, ...path, ...body });
     const waitSeconds = call.waits === undefined ? 0 : Number(request.body?.[call.waits] ?? request.query?.[call.waits]) || 0;
     const plan = {
-      repeatSafe: this.#enqueueing.prepare(jobsIn(call.name, request.body)) || mayRepeat(call, request),
+      operation: call.name,
+      repeatSafe: prepareEnqueue(call.name, request.body, this.#idempotentEnqueue) || mayRepeat(call, request),
       ofHolder: call.ofHolder,
       timeoutMs: (limits.requestTimeoutSeconds + Math.max(0, waitSeconds)) * 1000,
       triesMax: limits.triesMax,

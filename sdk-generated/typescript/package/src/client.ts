@@ -30,8 +30,8 @@ export interface ClientOptions {
   /** A PEM file with the certificates of the authorities to trust for https, and no others. Defaults to those that Node.js trusts. */
   caFile?: string | undefined;
   /**
-   * Gives each enqueued job a random `requestId`, unless the job has one, and therefore retries an enqueue after a lost response. Every replica of
-   * the server must run 1.10.0 or later; an older one would create the job again. Defaults to false.
+   * Gives each enqueued job a random `requestId`, unless the job has one, and therefore retries an enqueue after a lost response.
+   * Defaults to false.
    */
   idempotentEnqueue?: boolean;
 }

@@ -3,6 +3,8 @@ const METHOD_NOT_ALLOWED = 405;
 const REQUEST_TIMEOUT = 408;
 const TOO_MANY_REQUESTS = 429;
 const SERVER_ERROR = 500;
+/** @internal */
+export const SERVER_TOO_OLD = 'server_too_old';
 
 /** A field at fault: `field` as the request names it on the wire, for example `jobs[3].queue`, and what it must be. */
 export interface FieldError {
@@ -37,8 +39,8 @@ export class AgwpError extends Error {
    * Why a call on a job was refused: `unknown_job`, `not_holder`, `stale_fencing_token`, `fencing_token_required`, `job_ended`,
    * `job_cancelled`, or `attestation_required`, `attestation_unsigned`, `attestation_invalid` or `attestation_mismatch`. Of leases and
    * integrations: `unknown_lease`, `lease_held`, `not_holder`, `stale_fencing_token`, `lease_released`, `lease_expired`,
-   * `unknown_integration` or `stale_base`. Of all of them: `removed`. Of any call: `slow_body`. Later releases may add some. Undefined where none of
-   * them is why, and from servers before release 1.2.0.
+   * `unknown_integration` or `stale_base`. Of all of them: `removed`. Of any call: `slow_body`, or `server_too_old` if the call needs a newer
+   * server. Later releases may add some. Undefined where none of them is why.
    */
   readonly reason: string | undefined;
   /** The HTTP status, 400 to 599; 0 when no answer came, and 200 for one call of many, which is refused within an answer. */
@@ -88,13 +90,13 @@ export class NoAnswer extends AgwpError {
 }
 
 /**
- * A worker that requires fencing met a server that does not say it checks fencing tokens: one before release 1.2.0. The jobs it gave
+ * A worker that requires fencing met a server that does not say it checks fencing tokens. The jobs it gave
  * were handed back. Upgrade the servers, all of them, before the workers require it.
  */
 export class UnfencedServer extends Error {
   constructor() {
     super(
-      'the server does not say that it checks fencing tokens (fencing_enforced), as servers do from release 1.2.0 on; what it gave was ' +
+      'the server does not say that it checks fencing tokens (fencing_enforced); what it gave was ' +
         'handed back. Upgrade the server, or work without requireFencing',
     );
     this.name = 'UnfencedServer';
@@ -105,6 +107,7 @@ export class UnfencedServer extends Error {
 export function mayPass(failed: unknown): failed is AgwpError {
   return (
     failed instanceof AgwpError &&
+    failed.reason !== SERVER_TOO_OLD &&
     ([0, REQUEST_TIMEOUT, TOO_MANY_REQUESTS].includes(failed.status) || failed.status >= SERVER_ERROR || failed.reason === 'slow_body')
   );
 }

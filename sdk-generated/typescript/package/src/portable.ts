@@ -11,5 +11,3 @@ export { parseJson, writeJson } from './json.js';
 export type { Token } from './token.js';
 export { unchecked } from './typed-result.js';
 export * from './types.js';
-// The name that release 1.5.0 gave it.
-export type { ListLeasesQuery as RepoQuery } from './types.js';

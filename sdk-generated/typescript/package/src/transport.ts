@@ -2,8 +2,11 @@ import { AccessRefused, AgwpError, isPageOfProxy, LostClaim, NoAnswer } from './
 import type { FieldError } from './errors.js';
 import { parseJson, writeJson } from './json.js';
 import { pause } from './pause.js';
+import { objectIn } from './reply.js';
+import type { Reply } from './reply.js';
 import { querystring } from './runtime.js';
 import type { RequestOpts } from './runtime.js';
+import { ServerVersionCheck } from './server-version.js';
 import type { Bearer } from './token.js';
 import type { Fetch } from './trust.js';
 
@@ -27,6 +30,8 @@ const CHECK_THE_URL = '; check that the URL points to an AGWP server, and check 
 
 /** How a call is carried. */
 export interface Plan {
+  /** The `operationId` in the contract. */
+  readonly operation: string;
   /** Whether it may be repeated when it was sent and no answer came. */
   readonly repeatSafe: boolean;
   /** Whether a refusal can mean that the caller's claim is lost. */
@@ -34,12 +39,6 @@ export interface Plan {
   readonly timeoutMs: number;
   readonly triesMax: number;
   readonly signal?: AbortSignal | undefined;
-}
-
-/** A successful answer. */
-export interface Answer {
-  readonly headers: Headers;
-  readonly body: Uint8Array;
 }
 
 /** One try that failed: what to tell the caller, and what decides whether there is another. */
@@ -52,6 +51,8 @@ class Failed {
 
 /** Carries the requests of the generated client: typed errors, and repeats where they are safe. */
 export class Transport {
+  readonly #version = new ServerVersionCheck();
+
   constructor(
     readonly base: string,
     private readonly bearer: Bearer,
@@ -71,7 +72,7 @@ export class Transport {
     }
   }
 
-  async call(request: RequestOpts, headers: Record<string, string>, plan: Plan): Promise<Answer> {
+  async call(request: RequestOpts, headers: Record<string, string>, plan: Plan): Promise<Reply> {
     // Before the first try: what cannot be written is the caller's error, and no answer that did not come.
     const sent = request.body === undefined ? null : writeJson(request.body);
     for (let tries = 1; ; tries++) {
@@ -91,7 +92,21 @@ export class Transport {
     }
   }
 
-  private async once(request: RequestOpts, sent: string | null, headers: Record<string, string>, plan: Plan): Promise<Answer | Failed> {
+  private async once(request: RequestOpts, sent: string | null, headers: Record<string, string>, plan: Plan): Promise<Reply | Failed> {
+    const probe = async () => {
+      const root = await this.exchange({ method: 'GET', path: '/', headers: {} }, null, { Accept: 'application/json' }, plan);
+      return root instanceof Failed ? undefined : root;
+    };
+    await this.#version.before(plan.operation, request, probe);
+    const reply = await this.exchange(request, sent, headers, plan);
+    if (reply instanceof Failed) {
+      return reply;
+    }
+    await this.#version.after(plan.operation, request, reply, probe);
+    return reply.status >= OK && reply.status < REDIRECT ? reply : this.refused(reply, plan);
+  }
+
+  private async exchange(request: RequestOpts, sent: string | null, headers: Record<string, string>, plan: Plan): Promise<Reply | Failed> {
     const query = querystring(request.query ?? {});
     const stop = new AbortController();
     const timer = setTimeout(() => stop.abort(new Error('the request timed out')), plan.timeoutMs);
@@ -115,7 +130,7 @@ export class Transport {
         signal: stop.signal,
       });
       const body = new Uint8Array(await response.arrayBuffer());
-      return response.status >= OK && response.status < REDIRECT ? { headers: response.headers, body } : this.refused(response, body, plan);
+      return { status: response.status, headers: response.headers, body, crossOrigin: response.type === 'cors' };
     } catch (noAnswer) {
       if (authorization === undefined) {
         return new Failed(new NoAnswer(`not sent to ${this.base}: ${(noAnswer as Error).message}`, noAnswer), 'never');
@@ -129,12 +144,12 @@ export class Transport {
     }
   }
 
-  private refused(response: Response, body: Uint8Array, plan: Plan): Failed {
+  private refused(response: Reply, plan: Plan): Failed {
     const status = response.status;
     if (status < ERROR) {
       return new Failed(new NoAnswer(`${this.base} returned an invalid API response: status ${status}${CHECK_THE_URL}`), 'never');
     }
-    const problem = objectIn(body);
+    const problem = objectIn(response.body);
     const reason = textIn(problem, 'reason');
     const requestId = response.headers.get('X-Request-Id');
     const refusal = {
@@ -189,15 +204,6 @@ export function isLoss(reason: string | undefined): boolean {
 function retryAfterMs(headers: Headers): number {
   const seconds = headers.get('Retry-After') ?? '';
   return /^\d+$/.test(seconds) ? Math.min(PAUSE_MS_MAX, Number(seconds) * 1000) : 0;
-}
-
-function objectIn(body: Uint8Array): Record<string, unknown> {
-  try {
-    const json = parseJson(new TextDecoder().decode(body));
-    return typeof json === 'object' && json !== null ? (json as Record<string, unknown>) : {};
-  } catch {
-    return {};
-  }
 }
 
 export function textIn(problem: Record<string, unknown>, field: string): string | undefined {

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { AgwpClient, defineJob, InvalidResult, JobNotFinished, JobNotPassed, Outcome, Router, resultOf, unchecked } from '@agwp/sdk';
+import { defineJob, InvalidResult, JobNotFinished, JobNotPassed, Outcome, Router, resultOf, unchecked } from '@agwp/sdk';
 import type { JobType, PayloadSchema, TypedHandler } from '@agwp/sdk';
 import { jobStatement } from '@agwp/sdk/attestation';
 import { TestJob } from '@agwp/sdk/testing';
 import { z } from 'zod';
-import { aClient, aQueue, answerJson, aStub, eventually, JOB } from './support.js';
+import { aClient, aQueue } from './support.js';
 
 const client = aClient();
 const NOW = { timeoutSeconds: 0 };
@@ -60,18 +60,6 @@ test('an_unknown_type_is_postponed_with_one_warning_and_a_missing_type_is_an_err
   assert.equal(String((await new TestJob({ queue: 'named' }).run(router)).error), 'Error: the queue named has no handler for jobs without a type');
   await new Promise((resolve) => setImmediate(resolve));
   assert.deepEqual(warnings, ['the queue q has no handler for the type power, so this worker postpones those jobs']);
-});
-
-test('the_client_warns_if_the_server_ignores_the_type', async (t) => {
-  const warnings: string[] = [];
-  const collect = ({ message }: Error) => warnings.push(message);
-  process.on('warning', collect);
-  t.after(() => process.off('warning', collect));
-  const { url } = await aStub(t, (_seen, response) => answerJson(response, JOB));
-
-  await new AgwpClient(url).enqueue(defineJob({ queue: 'q', type: 'a' }), {});
-
-  assert.equal(await eventually('a warning', () => warnings[0]), 'the server ignored the type of job j1; upgrade every replica to 1.10.0 or later');
 });
 
 test('wrong_result_types_do_not_compile', () => {

@@ -43,6 +43,7 @@ class Operations:
                 permission_denied: The credential lacks the `read` scope.
         """
         return self._call(Call(
+            "getPermissions",
             agwp.Permissions,
             "GET",
             "/v1/permissions",
@@ -132,6 +133,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "appendJobArtifact",
             agwp.AppendJobArtifactResponse,
             "POST",
             "/v1/jobs/{job_id}/artifacts",
@@ -208,6 +210,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "getDependencyArtifact",
             agwp.ArtifactChunk,
             "POST",
             "/v1/jobs/{job_id}/dependency-artifacts/content",
@@ -252,6 +255,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "getJobArtifact",
             agwp.ArtifactChunk,
             "GET",
             "/v1/jobs/{job_id}/artifacts/content",
@@ -324,6 +328,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "listDependencyArtifacts",
             agwp.DependencyArtifacts,
             "POST",
             "/v1/jobs/{job_id}/dependency-artifacts",
@@ -368,6 +373,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "listJobArtifacts",
             agwp.ListJobArtifactsResponse,
             "GET",
             "/v1/jobs/{job_id}/artifacts",
@@ -400,6 +406,7 @@ class Operations:
                 unavailable: The database cannot be reached.
         """
         return self._call(Call(
+            "getAuditHead",
             agwp.AuditHead,
             "GET",
             "/v1/audit/head",
@@ -446,6 +453,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "listAuditEvents",
             agwp.ListAuditEventsResponse,
             "GET",
             "/v1/audit/events",
@@ -507,6 +515,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "watchEvents",
             agwp.WatchEventsResponse,
             "GET",
             "/v1/events",
@@ -585,6 +594,7 @@ class Operations:
                 payload_too_large: A payload exceeds 256 KiB, or the body exceeds 4 MiB.
         """
         return self._call(Call(
+            "createGate",
             agwp.CreateGateResponse,
             "POST",
             "/v1/gates",
@@ -623,6 +633,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "getGate",
             agwp.Gate,
             "GET",
             "/v1/gates/{gate_id}",
@@ -675,6 +686,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "listGates",
             agwp.ListGatesResponse,
             "GET",
             "/v1/gates",
@@ -710,6 +722,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "getIntegration",
             agwp.Integration,
             "GET",
             "/v1/integrations/{integration_id}",
@@ -806,6 +819,7 @@ class Operations:
                 payload_too_large: The validation payload exceeds 256 KiB, or the body exceeds 4 MiB.
         """
         return self._call(Call(
+            "integrate",
             agwp.Integration,
             "POST",
             "/v1/integrations",
@@ -849,6 +863,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "listIntegrations",
             agwp.ListIntegrationsResponse,
             "GET",
             "/v1/integrations",
@@ -944,6 +959,7 @@ class Operations:
                 already_exists: The principal has already used this `request_id` for a different request.
         """
         return self._call(Call(
+            "changeJobs",
             agwp.JobChange,
             "POST",
             "/v1/job-changes",
@@ -981,6 +997,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "getJobChange",
             agwp.JobChange,
             "GET",
             "/v1/job-changes/{job_change_id}",
@@ -1019,6 +1036,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "stopJobChange",
             agwp.JobChange,
             "POST",
             "/v1/job-changes/{job_change_id}/stop",
@@ -1060,6 +1078,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "cancelJob",
             agwp.Job,
             "POST",
             "/v1/jobs/{job_id}/cancel",
@@ -1146,6 +1165,7 @@ class Operations:
                 invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
         """
         return self._call(Call(
+            "claimJob",
             agwp.ClaimJobResponse,
             "POST",
             "/v1/jobs/claim",
@@ -1244,6 +1264,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "completeJob",
             agwp.Job,
             "POST",
             "/v1/jobs/{job_id}/complete",
@@ -1308,6 +1329,7 @@ class Operations:
                 payload_too_large: A result exceeds 256 KiB, an attestation exceeds 1 MiB, or the body exceeds 4 MiB. Nothing was applied.
         """
         return self._call(Call(
+            "completeJobs",
             agwp.JobResults,
             "POST",
             "/v1/jobs/complete",
@@ -1403,6 +1425,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "countJobs",
             agwp.CountJobsResponse,
             "GET",
             "/v1/job-counts",
@@ -1570,6 +1593,7 @@ class Operations:
 
         """
         return self._call(Call(
+            "enqueueJob",
             agwp.Job,
             "POST",
             "/v1/jobs",
@@ -1635,6 +1659,7 @@ class Operations:
 
         """
         return self._call(Call(
+            "enqueueJobs",
             agwp.EnqueueJobsResponse,
             "POST",
             "/v1/jobs/batch",
@@ -1721,6 +1746,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "failJob",
             agwp.Job,
             "POST",
             "/v1/jobs/{job_id}/fail",
@@ -1783,6 +1809,7 @@ class Operations:
 
         """
         return self._call(Call(
+            "failJobs",
             agwp.JobResults,
             "POST",
             "/v1/jobs/fail",
@@ -1821,6 +1848,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "getAttestation",
             bytes,
             "GET",
             "/v1/jobs/{job_id}/attestation",
@@ -1861,6 +1889,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "getJob",
             agwp.Job,
             "GET",
             "/v1/jobs/{job_id}",
@@ -1943,6 +1972,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "heartbeatJob",
             agwp.Job,
             "POST",
             "/v1/jobs/{job_id}/heartbeat",
@@ -2005,6 +2035,7 @@ class Operations:
 
         """
         return self._call(Call(
+            "heartbeatJobs",
             agwp.JobResults,
             "POST",
             "/v1/jobs/heartbeat",
@@ -2051,6 +2082,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "listDependencies",
             agwp.ListJobsResponse,
             "GET",
             "/v1/jobs/{job_id}/dependencies",
@@ -2096,6 +2128,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "listDependents",
             agwp.ListJobsResponse,
             "GET",
             "/v1/jobs/{job_id}/dependents",
@@ -2194,6 +2227,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "listJobs",
             agwp.ListJobsResponse,
             "GET",
             "/v1/jobs",
@@ -2266,6 +2300,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "releaseJob",
             agwp.Job,
             "POST",
             "/v1/jobs/{job_id}/release",
@@ -2315,6 +2350,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "rerunJob",
             agwp.Job,
             "POST",
             "/v1/jobs/{job_id}/rerun",
@@ -2360,6 +2396,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "retryJob",
             agwp.Job,
             "POST",
             "/v1/jobs/{job_id}/retry",
@@ -2451,6 +2488,7 @@ class Operations:
                 unavailable: The database is unreachable, or the server shut down during the wait. With `request_id`, the call is safe to retry.
         """
         return self._call(Call(
+            "acquireLease",
             agwp.Lease,
             "POST",
             "/v1/leases",
@@ -2495,6 +2533,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "listLeases",
             agwp.ListLeasesResponse,
             "GET",
             "/v1/leases",
@@ -2562,6 +2601,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "releaseLease",
             agwp.Lease,
             "POST",
             "/v1/leases/{lease_id}/release",
@@ -2634,6 +2674,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "renewLease",
             agwp.Lease,
             "POST",
             "/v1/leases/{lease_id}/renew",
@@ -2716,6 +2757,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "appendJobLog",
             agwp.AppendJobLogResponse,
             "POST",
             "/v1/jobs/{job_id}/log",
@@ -2766,6 +2808,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "getJobLog",
             agwp.JobLog,
             "GET",
             "/v1/jobs/{job_id}/log",
@@ -2804,6 +2847,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "getQueue",
             agwp.Queue,
             "GET",
             "/v1/queues/{queue}",
@@ -2844,6 +2888,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "getQueueHistory",
             agwp.QueueHistory,
             "GET",
             "/v1/queue-history",
@@ -2883,6 +2928,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "listQueues",
             agwp.ListQueuesResponse,
             "GET",
             "/v1/queues",
@@ -3039,6 +3085,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "updateQueue",
             agwp.Queue,
             "PATCH",
             "/v1/queues/{queue}",
@@ -3107,6 +3154,7 @@ class Operations:
                 payload_too_large: The matching jobs exceed 16 MiB; send fewer queries.
         """
         return self._call(Call(
+            "findReusableResults",
             agwp.FindReusableResultsResponse,
             "POST",
             "/v1/reusable-results/find",
@@ -3143,6 +3191,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "getSchedule",
             agwp.Schedule,
             "GET",
             "/v1/schedules/{schedule}",
@@ -3181,6 +3230,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "listSchedules",
             agwp.ListSchedulesResponse,
             "GET",
             "/v1/schedules",
@@ -3218,6 +3268,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "removeSchedule",
             agwp.Schedule,
             "POST",
             "/v1/schedules/{schedule}/remove",
@@ -3259,6 +3310,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "runSchedule",
             agwp.Job,
             "POST",
             "/v1/schedules/{schedule}/run",
@@ -3352,6 +3404,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "updateSchedule",
             agwp.Schedule,
             "PATCH",
             "/v1/schedules/{schedule}",
@@ -3430,6 +3483,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "findStep",
             agwp.FindStepResponse,
             "POST",
             "/v1/jobs/{job_id}/steps/find",
@@ -3474,6 +3528,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "listJobSteps",
             agwp.ListJobStepsResponse,
             "GET",
             "/v1/jobs/{job_id}/steps",
@@ -3567,6 +3622,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "saveStep",
             agwp.SaveStepResponse,
             "POST",
             "/v1/jobs/{job_id}/steps",
@@ -3605,6 +3661,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "getWebhook",
             agwp.Webhook,
             "GET",
             "/v1/webhooks/{webhook}",
@@ -3645,6 +3702,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "listWebhooks",
             agwp.ListWebhooksResponse,
             "GET",
             "/v1/webhooks",
@@ -3682,6 +3740,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "removeWebhook",
             agwp.Webhook,
             "POST",
             "/v1/webhooks/{webhook}/remove",
@@ -3770,6 +3829,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "updateWebhook",
             agwp.Webhook,
             "PATCH",
             "/v1/webhooks/{webhook}",
@@ -3815,6 +3875,7 @@ class Operations:
         from agwp._generated import parameters
 
         return self._call(Call(
+            "listWorkers",
             agwp.ListWorkersResponse,
             "GET",
             "/v1/workers",

@@ -13,7 +13,7 @@ from agwp._client import Client, transport_of
 from agwp._connection import Alarm
 from agwp._errors import AgwpError, LostClaim, retry_after
 from agwp._generated.messages import EnqueueJobRequest, HeartbeatJobRequest, Job
-from agwp._outcome import TEXT_CHARS_MAX, text_chars
+from agwp._outcome import TEXT_CHARS_MAX
 from agwp._worker.cancellation import Cancellation
 from agwp._worker.heartbeats import Heartbeats
 from agwp._worker.log import LogUploader, LogWriter
@@ -321,15 +321,15 @@ class ClaimedJob:
         if not 0 <= percent <= 100:
             raise ValueError(f"percent must be 0..100, got {percent}")
         # The server would refuse the heartbeat, and the claim would be lost by it.
-        if message is not None and text_chars(message) > TEXT_CHARS_MAX:
-            raise ValueError(f"message must be at most {TEXT_CHARS_MAX} characters, got {text_chars(message)}")
+        if message is not None and len(message) > TEXT_CHARS_MAX:
+            raise ValueError(f"message must be at most {TEXT_CHARS_MAX} characters, got {len(message)}")
         self._claim.progress(int(percent), None if message is None else _NO_CHARACTER.sub("\ufffd", message))
 
     def step(self, name: str, function: Callable[[], T], value_type: Optional[type[T]] = None) -> T:
         """Calls the function and saves its value with the job. If an earlier attempt has saved the step, returns that value instead.
 
         The function runs again if the attempt ends before the value is saved. If the function raises, nothing is saved. Transient failures of
-        the server are retried for as long as the claim lasts. Requires server 1.10.0 or later.
+        the server are retried for as long as the claim lasts.
 
         Args:
             name: unique within the job, 1 to 128 characters of ``A-Z a-z 0-9 . _ : / @ -``.

@@ -8,7 +8,7 @@ import threading
 import time
 
 from agwp._client import Client
-from agwp._errors import AgwpError, LostClaim, is_of_no_operation, may_pass, retry_after
+from agwp._errors import AgwpError, LostClaim, may_pass, retry_after
 from agwp._generated.messages import AppendJobLogRequest, Job
 
 _log = logging.getLogger("agwp")
@@ -182,7 +182,7 @@ class LogUploader:
                         self._changed.wait_for(lambda: self._stopped, max(_RETRY_SECONDS, retry_after(error)))
                     continue
                 self.stop()
-                if not isinstance(error, LostClaim) and not is_of_no_operation(error):
+                if not isinstance(error, LostClaim):
                     _log.warning("job %s: the server rejected the log, so further output is discarded: %s", self._job.job_id, error)
 
 

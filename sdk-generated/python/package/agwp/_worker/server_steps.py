@@ -6,7 +6,7 @@ import random
 import threading
 from typing import TYPE_CHECKING, Callable, TypeVar
 
-from agwp._errors import AgwpError, LostClaim, is_of_no_operation, is_page_of_proxy, may_pass, retry_after
+from agwp._errors import AgwpError, LostClaim, is_page_of_proxy, may_pass, retry_after
 from agwp._generated.messages import EnqueueJobRequest, FindStepRequest, FindStepResponse, Job, SaveStepRequest, SaveStepResponse, Step
 from agwp._worker.steps import WaitingForChildren
 
@@ -85,9 +85,6 @@ class ServerSteps:
                 return send()
             except AgwpError as error:
                 if not may_pass(error) and not is_page_of_proxy(error):
-                    if is_of_no_operation(error):
-                        detail = f"steps require server 1.10.0 or later: {error}"
-                        raise AgwpError(detail, code=error.code, status=error.status, request_id=error.request_id) from error
                     raise
                 if self._claim.stopped.wait(retry_after(error) + random.uniform(pause / 2, pause)) and self._claim.is_held:
                     # The worker is shutting down.

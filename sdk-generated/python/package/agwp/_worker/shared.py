@@ -27,7 +27,7 @@ def wait_behind(in_flight: int) -> float:
 
 
 class CallsForMany:
-    """Whether a call for many is worth a try. A server before release 1.3.0 has none; after two leases it may have been upgraded."""
+    """Whether a call for many is worth a try. A 1.0.0 server has none; after two leases it may have been upgraded."""
 
     def __init__(self, lease_seconds: int) -> None:
         self._without = _LEASES_WITHOUT * lease_seconds
@@ -133,7 +133,7 @@ class SharedCalls(Generic[R]):
                 for report in reports:
                     report.error = failed
             else:
-                # For the fault of one of them, or by a server before release 1.3.0.
+                # For the fault of one of them, or by a server without batch operations.
                 _log.debug("%d reports are sent one by one: %s", len(reports), failed)
                 self._calls_for_many.refused(failed)
         finally:

@@ -39,8 +39,6 @@ _LABEL = re.compile(r"[A-Za-z0-9._:/@-]{1,128}")
 _QUEUE = re.compile(r"[A-Za-z0-9._:-]{1,128}")
 _QUEUES_MAX = 32
 _JOBS_PER_CLAIM_MAX = 1_000
-# The limit of servers before 1.10.0.
-_JOBS_PER_CLAIM_FALLBACK = 100
 _LEASE_SECONDS_MAX = 86_400
 _WAIT_SECONDS_MAX = 60
 # A worker that does not let the server wait must not keep it busy.
@@ -107,7 +105,7 @@ class Worker:
         max_pending_reports: how many outcomes may await the server's acknowledgement without occupying a slot. They are sent in batches,
             and :meth:`close` flushes them. 0..1000. Defaults to 0: a job occupies its slot until its outcome is acknowledged.
         grace: seconds :meth:`close` lets handlers run before it tells them to stop. 0 or more. Defaults to 10.
-        require_fencing: works only on servers that say they check fencing tokens, which they do from release 1.2.0 on: on another the
+        require_fencing: works only on servers that say they check fencing tokens: on another the
             worker hands back what it was given and :meth:`run` raises :class:`UnfencedServer`. Defaults to False: the token is sent anyhow.
         listener: who hears what the worker does. Defaults to nobody.
         log_stack_traces: whether a handler's exception is written to the job's log, with its traceback and causes. Defaults to True.
@@ -179,7 +177,6 @@ class Worker:
         self._unanswered: Dict[Claim, Outcome] = {}
         self._closing = False
         self._was_answered = False
-        self._jobs_per_claim = _JOBS_PER_CLAIM_MAX
         self._draining = False
         self._stops_when_empty = False
         self._error: Optional[BaseException] = None
@@ -316,7 +313,7 @@ class Worker:
                         return
                     free = self._capacity - len(self._running)
                 next_at = time.monotonic() + _EMPTY_CLAIMS_APART_SECONDS_MIN
-                claims = self._claims(self._request(str(uuid.uuid4()), self._wait, min(free, self._jobs_per_claim)))
+                claims = self._claims(self._request(str(uuid.uuid4()), self._wait, min(free, _JOBS_PER_CLAIM_MAX)))
                 if self._slots is None:
                     for claim in claims:
                         self._begin(claim)
@@ -381,10 +378,6 @@ class Worker:
             except AgwpError as problem:
                 if self._closing:
                     break
-                if problem.code == "invalid_argument" and (request.max_jobs or 1) > _JOBS_PER_CLAIM_FALLBACK:
-                    self._jobs_per_claim = _JOBS_PER_CLAIM_FALLBACK
-                    request = request.model_copy(update={"max_jobs": _JOBS_PER_CLAIM_FALLBACK})
-                    continue
                 # A proxy has no route while its servers are replaced; before the first answer the URL is more likely wrong.
                 if not may_pass(problem) and not (self._was_answered and is_page_of_proxy(problem)):
                     raise
@@ -514,7 +507,7 @@ class Worker:
             if answer is None:
                 given = self._claims(self._request(str(claim_next.request_id), 0, 1), sent)
             else:
-                # A server that gives a next job is of 1.3.0 or later, so it checks tokens: require_fencing has nothing to ask.
+                # Every server that returns a next job checks fencing tokens, so require_fencing needs no check here.
                 given = [self._hold(answer.next_job, self._is_late(sent, 0))] if answer.next_job else []
         except (AgwpError, UnfencedServer) as refused:
             _log.debug("the claims are refused, as the next one of run() will hear too: %s", refused)
@@ -577,7 +570,7 @@ class Worker:
 def _import_what_jobs_need() -> None:
     """Not at its first use: by then a handler may have taken all file descriptors, or a deployment have removed the files."""
     models = ("agwp._generated.models.heartbeat_jobs_request", "agwp._generated.models.append_job_log_response")
-    for module in ("agwp._generated.parameters", *models, "encodings.utf_16_le"):
+    for module in ("agwp._generated.parameters", *models):
         import_module(module)
 
 

@@ -39,7 +39,7 @@ async function awaitJob(client, jobId, options) {
         if (job.finishedAt !== undefined || waitSeconds === 0) {
             return job;
         }
-        // A server before 1.7.0 responds without waiting.
+        // A server can respond early, for example when it shuts down.
         if (performance.now() - sentMs < waitSeconds * 1000) {
             await (0, pause_js_1.pause)(Math.max(0, Math.min(POLL_MS, deadlineMs - performance.now())), call.signal);
         }

@@ -16,9 +16,9 @@ const CALL_OPTIONS = ['requestTimeoutSeconds', 'triesMax', 'signal'];
 class Caller {
     #transport;
     #limits;
-    #enqueueing;
+    #idempotentEnqueue;
     constructor(transport, limits, idempotentEnqueue = false) {
-        this.#enqueueing = new enqueueing_js_1.Enqueueing(idempotentEnqueue);
+        this.#idempotentEnqueue = idempotentEnqueue;
         this.#transport = transport;
         this.#limits = limitsOf(limits, LIMITS_DEFAULT);
     }
@@ -27,7 +27,6 @@ class Caller {
         return this.#transport.json(request, plan, (json) => {
             const response = read(json);
             requireFirstField(shapes_js_1.SHAPES[call.response], response);
-            this.#enqueueing.checkEcho((0, enqueueing_js_1.jobsIn)(call.name, request.body), (0, enqueueing_js_1.jobsIn)(call.name, json));
             return response;
         });
     }
@@ -65,7 +64,8 @@ class Caller {
         const request = await call.request({ ...query, ...path, ...body });
         const waitSeconds = call.waits === undefined ? 0 : Number(request.body?.[call.waits] ?? request.query?.[call.waits]) || 0;
         const plan = {
-            repeatSafe: this.#enqueueing.prepare((0, enqueueing_js_1.jobsIn)(call.name, request.body)) || mayRepeat(call, request),
+            operation: call.name,
+            repeatSafe: (0, enqueueing_js_1.prepareEnqueue)(call.name, request.body, this.#idempotentEnqueue) || mayRepeat(call, request),
             ofHolder: call.ofHolder,
             timeoutMs: (limits.requestTimeoutSeconds + Math.max(0, waitSeconds)) * 1000,
             triesMax: limits.triesMax,

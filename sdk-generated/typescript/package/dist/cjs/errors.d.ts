@@ -27,8 +27,8 @@ export declare class AgwpError extends Error {
      * Why a call on a job was refused: `unknown_job`, `not_holder`, `stale_fencing_token`, `fencing_token_required`, `job_ended`,
      * `job_cancelled`, or `attestation_required`, `attestation_unsigned`, `attestation_invalid` or `attestation_mismatch`. Of leases and
      * integrations: `unknown_lease`, `lease_held`, `not_holder`, `stale_fencing_token`, `lease_released`, `lease_expired`,
-     * `unknown_integration` or `stale_base`. Of all of them: `removed`. Of any call: `slow_body`. Later releases may add some. Undefined where none of
-     * them is why, and from servers before release 1.2.0.
+     * `unknown_integration` or `stale_base`. Of all of them: `removed`. Of any call: `slow_body`, or `server_too_old` if the call needs a newer
+     * server. Later releases may add some. Undefined where none of them is why.
      */
     readonly reason: string | undefined;
     /** The HTTP status, 400 to 599; 0 when no answer came, and 200 for one call of many, which is refused within an answer. */
@@ -53,7 +53,7 @@ export declare class NoAnswer extends AgwpError {
     constructor(detail: string, cause?: unknown);
 }
 /**
- * A worker that requires fencing met a server that does not say it checks fencing tokens: one before release 1.2.0. The jobs it gave
+ * A worker that requires fencing met a server that does not say it checks fencing tokens. The jobs it gave
  * were handed back. Upgrade the servers, all of them, before the workers require it.
  */
 export declare class UnfencedServer extends Error {

@@ -2,7 +2,7 @@
 
 "use strict";
 Object.defineProperty(exports, "__esModule", { value: true });
-exports.UnfencedServer = exports.NoAnswer = exports.LostClaim = exports.AccessRefused = exports.AgwpError = void 0;
+exports.UnfencedServer = exports.NoAnswer = exports.LostClaim = exports.AccessRefused = exports.AgwpError = exports.SERVER_TOO_OLD = void 0;
 exports.mayPass = mayPass;
 exports.isPageOfProxy = isPageOfProxy;
 exports.askedMs = askedMs;
@@ -12,6 +12,8 @@ const METHOD_NOT_ALLOWED = 405;
 const REQUEST_TIMEOUT = 408;
 const TOO_MANY_REQUESTS = 429;
 const SERVER_ERROR = 500;
+/** @internal */
+exports.SERVER_TOO_OLD = 'server_too_old';
 /**
  * A call that was refused, or whose fate is not known.
  *
@@ -27,8 +29,8 @@ class AgwpError extends Error {
      * Why a call on a job was refused: `unknown_job`, `not_holder`, `stale_fencing_token`, `fencing_token_required`, `job_ended`,
      * `job_cancelled`, or `attestation_required`, `attestation_unsigned`, `attestation_invalid` or `attestation_mismatch`. Of leases and
      * integrations: `unknown_lease`, `lease_held`, `not_holder`, `stale_fencing_token`, `lease_released`, `lease_expired`,
-     * `unknown_integration` or `stale_base`. Of all of them: `removed`. Of any call: `slow_body`. Later releases may add some. Undefined where none of
-     * them is why, and from servers before release 1.2.0.
+     * `unknown_integration` or `stale_base`. Of all of them: `removed`. Of any call: `slow_body`, or `server_too_old` if the call needs a newer
+     * server. Later releases may add some. Undefined where none of them is why.
      */
     reason;
     /** The HTTP status, 400 to 599; 0 when no answer came, and 200 for one call of many, which is refused within an answer. */
@@ -76,12 +78,12 @@ class NoAnswer extends AgwpError {
 }
 exports.NoAnswer = NoAnswer;
 /**
- * A worker that requires fencing met a server that does not say it checks fencing tokens: one before release 1.2.0. The jobs it gave
+ * A worker that requires fencing met a server that does not say it checks fencing tokens. The jobs it gave
  * were handed back. Upgrade the servers, all of them, before the workers require it.
  */
 class UnfencedServer extends Error {
     constructor() {
-        super('the server does not say that it checks fencing tokens (fencing_enforced), as servers do from release 1.2.0 on; what it gave was ' +
+        super('the server does not say that it checks fencing tokens (fencing_enforced); what it gave was ' +
             'handed back. Upgrade the server, or work without requireFencing');
         this.name = 'UnfencedServer';
     }
@@ -90,6 +92,7 @@ exports.UnfencedServer = UnfencedServer;
 /** Whether the same call may be answered later: no answer came, the call came too slowly, or the server was in trouble or had too much to do. */
 function mayPass(failed) {
     return (failed instanceof AgwpError &&
+        failed.reason !== exports.SERVER_TOO_OLD &&
         ([0, REQUEST_TIMEOUT, TOO_MANY_REQUESTS].includes(failed.status) || failed.status >= SERVER_ERROR || failed.reason === 'slow_body'));
 }
 /** Whether it is a 404 or 409 without a code, or with one that is not spelled as those of the contract: the page of a proxy. */

@@ -13,4 +13,3 @@ export { parseJson, writeJson } from './json.js';
 export type { Token } from './token.js';
 export { unchecked } from './typed-result.js';
 export * from './types.js';
-export type { ListLeasesQuery as RepoQuery } from './types.js';

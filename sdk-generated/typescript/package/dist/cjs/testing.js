@@ -27,7 +27,7 @@ const STOP_MS_MAX = 15_000;
  *
  * It is the jar that the environment variable `AGWP_SERVER_JAR` names, run by the Java of `JAVA_HOME` or the `PATH`; else the program
  * `agwp-server` on the `PATH`. A start takes seconds, so let tests share one, each with queues of its own. Close it, or declare it with
- * `await using`: else the process of the tests does not end by itself. Where that is killed, as by Vitest, a server of 1.8.0 or later stops by
+ * `await using`: else the process of the tests does not end by itself. Where that is killed, as by Vitest, the server stops by
  * itself, and its folder stays. The server inherits no `AGWP_*` or `OTEL_*` variable.
  */
 class TestServer {

@@ -9,7 +9,9 @@ exports.fieldErrorsIn = fieldErrorsIn;
 const errors_js_1 = require("./errors.js");
 const json_js_1 = require("./json.js");
 const pause_js_1 = require("./pause.js");
+const reply_js_1 = require("./reply.js");
 const runtime_js_1 = require("./runtime.js");
+const server_version_js_1 = require("./server-version.js");
 const FIRST_PAUSE_MS = 100;
 const PAUSE_MS_MAX = 10_000;
 const TOO_MANY_REQUESTS = 429;
@@ -41,6 +43,7 @@ class Transport {
     base;
     bearer;
     send;
+    #version = new server_version_js_1.ServerVersionCheck();
     constructor(base, bearer, send = fetchOfRuntime()) {
         this.base = base;
         this.bearer = bearer;
@@ -79,6 +82,19 @@ class Transport {
         }
     }
     async once(request, sent, headers, plan) {
+        const probe = async () => {
+            const root = await this.exchange({ method: 'GET', path: '/', headers: {} }, null, { Accept: 'application/json' }, plan);
+            return root instanceof Failed ? undefined : root;
+        };
+        await this.#version.before(plan.operation, request, probe);
+        const reply = await this.exchange(request, sent, headers, plan);
+        if (reply instanceof Failed) {
+            return reply;
+        }
+        await this.#version.after(plan.operation, request, reply, probe);
+        return reply.status >= exports.OK && reply.status < REDIRECT ? reply : this.refused(reply, plan);
+    }
+    async exchange(request, sent, headers, plan) {
         const query = (0, runtime_js_1.querystring)(request.query ?? {});
         const stop = new AbortController();
         const timer = setTimeout(() => stop.abort(new Error('the request timed out')), plan.timeoutMs);
@@ -102,7 +118,7 @@ class Transport {
                 signal: stop.signal,
             });
             const body = new Uint8Array(await response.arrayBuffer());
-            return response.status >= exports.OK && response.status < REDIRECT ? { headers: response.headers, body } : this.refused(response, body, plan);
+            return { status: response.status, headers: response.headers, body, crossOrigin: response.type === 'cors' };
         }
         catch (noAnswer) {
             if (authorization === undefined) {
@@ -117,12 +133,12 @@ class Transport {
             plan.signal?.removeEventListener('abort', abort);
         }
     }
-    refused(response, body, plan) {
+    refused(response, plan) {
         const status = response.status;
         if (status < ERROR) {
             return new Failed(new errors_js_1.NoAnswer(`${this.base} returned an invalid API response: status ${status}${CHECK_THE_URL}`), 'never');
         }
-        const problem = objectIn(body);
+        const problem = (0, reply_js_1.objectIn)(response.body);
         const reason = textIn(problem, 'reason');
         const requestId = response.headers.get('X-Request-Id');
         const refusal = {
@@ -174,15 +190,6 @@ function isLoss(reason) {
 function retryAfterMs(headers) {
     const seconds = headers.get('Retry-After') ?? '';
     return /^\d+$/.test(seconds) ? Math.min(PAUSE_MS_MAX, Number(seconds) * 1000) : 0;
-}
-function objectIn(body) {
-    try {
-        const json = (0, json_js_1.parseJson)(new TextDecoder().decode(body));
-        return typeof json === 'object' && json !== null ? json : {};
-    }
-    catch {
-        return {};
-    }
 }
 function textIn(problem, field) {
     const value = problem[field];

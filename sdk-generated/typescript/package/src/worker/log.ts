@@ -1,6 +1,6 @@
 import { Buffer } from 'node:buffer';
 import type { AgwpClient } from '../client.js';
-import { askedMs, isOfNoOperation, LostClaim, mayPass } from '../errors.js';
+import { askedMs, LostClaim, mayPass } from '../errors.js';
 import { pause, settlesWithin } from '../pause.js';
 import type { Claim } from './claim.js';
 
@@ -194,7 +194,7 @@ export class LogUploader {
           continue;
         }
         this.stop();
-        if (!(problem instanceof LostClaim || isOfNoOperation(problem))) {
+        if (!(problem instanceof LostClaim)) {
           process.emitWarning(`the server rejected the log of job ${job.jobId}, so further output is discarded: ${problem}`, 'AgwpWarning');
         }
         return;

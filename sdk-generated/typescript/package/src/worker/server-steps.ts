@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import type { CallOptions } from '../call.js';
 import type { AgwpClient } from '../client.js';
-import { AgwpError, isOfNoOperation, isPageOfProxy, LostClaim, mayPass } from '../errors.js';
+import { AgwpError, isPageOfProxy, LostClaim, mayPass } from '../errors.js';
 import type { EnqueueJobRequest } from '../models/EnqueueJobRequest.js';
 import type { FindStepResponse } from '../models/FindStepResponse.js';
 import type { Job } from '../models/Job.js';
@@ -104,7 +104,7 @@ export class ServerSteps implements StepStore {
         return await send({ triesMax: 1, signal: signal.aborted ? undefined : signal });
       } catch (error) {
         if (!(error instanceof AgwpError && (isPageOfProxy(error) || mayPass(error)))) {
-          throw explained(error);
+          throw error;
         }
         if (!(await pause(error.retryAfterMs + (pauseMs * (1 + Math.random())) / 2, signal)) && this.#claim.isHeld) {
           // The worker is shutting down, and the handler stops early because of that.
@@ -121,12 +121,4 @@ export class ServerSteps implements StepStore {
       throw this.#claim.isReleased ? new WaitingForChildren() : lostClaim(this.#claim.whyLost || 'its handler has returned');
     }
   }
-}
-
-function explained(error: unknown): unknown {
-  if (!(error instanceof AgwpError && isOfNoOperation(error))) {
-    return error;
-  }
-  const { status, code, requestId, message } = error;
-  return new AgwpError({ status, code, requestId, detail: `steps require server 1.10.0 or later: ${message}`, fieldErrors: [] }, error);
 }

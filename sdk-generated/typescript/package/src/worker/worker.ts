@@ -41,8 +41,6 @@ const GRACE_SECONDS_DEFAULT = 10;
 const GRACE_SECONDS_MAX = 86_400;
 const QUEUES_MAX = 32;
 const JOBS_PER_CLAIM_MAX = 1_000;
-/** The limit of servers before 1.10.0. */
-const JOBS_PER_CLAIM_FALLBACK = 100;
 const UNAVAILABLE_PAUSE_MS_MAX = 5_000;
 const RELEASE_WITHIN_MS = 30_000;
 /** For reports that are broken off to tell the listener so. */
@@ -108,7 +106,7 @@ export interface WorkerOptions {
   /** Seconds `close()` lets handlers run before it aborts them. 0..86400. Defaults to 10. */
   graceSeconds?: number;
   /**
-   * Works only on servers that say they check fencing tokens, which they do from release 1.2.0 on: on another the worker hands back what
+   * Works only on servers that say they check fencing tokens: on another the worker hands back what
    * it was given and `run()` rejects with UnfencedServer. Defaults to false: the token is sent anyhow.
    */
   requireFencing?: boolean;
@@ -241,7 +239,7 @@ export class ClaimedJob {
    * Calls `run` and saves its value with the job. If an earlier attempt has saved the step, resolves with that value instead.
    *
    * `run` is called again if the attempt ends before the value is saved. If `run` throws, nothing is saved. Transient failures of the server are
-   * retried for as long as the claim lasts. Requires server 1.10.0 or later.
+   * retried for as long as the claim lasts.
    *
    * @param name unique within the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`
    * @param run returns plain JSON of up to 64 KiB, or undefined; may be async
@@ -306,7 +304,6 @@ export class Worker {
   readonly #pipeline: Pipeline | undefined;
   readonly #closing = new AbortController();
   #wasAnswered = false;
-  #jobsPerClaim = JOBS_PER_CLAIM_MAX;
   readonly #ended = new AbortController();
   readonly #works = new Map<Claim, Promise<void>>();
   #claiming: Promise<void> | undefined;
@@ -456,7 +453,7 @@ export class Worker {
         continue;
       }
       const sentMs = performance.now();
-      const claims = await this.#claims(this.#request(randomUUID(), this.#waitSeconds, Math.min(free, this.#jobsPerClaim)), sentMs);
+      const claims = await this.#claims(this.#request(randomUUID(), this.#waitSeconds, Math.min(free, JOBS_PER_CLAIM_MAX)), sentMs);
       if (this.#closing.signal.aborted) {
         await Promise.all(claims.map((claim) => this.#release(claim)));
         return;
@@ -509,11 +506,6 @@ export class Worker {
       } catch (problem) {
         if (signal.aborted) {
           break;
-        }
-        if (problem instanceof AgwpError && problem.code === 'invalid_argument' && Number(request.maxJobs) > JOBS_PER_CLAIM_FALLBACK) {
-          this.#jobsPerClaim = JOBS_PER_CLAIM_FALLBACK;
-          request.maxJobs = JOBS_PER_CLAIM_FALLBACK;
-          continue;
         }
         // A proxy has no route while its servers are replaced; before the first answer the URL is more likely wrong.
         if (!(problem instanceof AgwpError && ((this.#wasAnswered && isPageOfProxy(problem)) || mayPass(problem)))) {
@@ -614,7 +606,7 @@ export class Worker {
       const [given] = await this.#claims(this.#request(requestId, 0, 1), sentMs).catch(() => []);
       return given;
     }
-    // A server that gives a next job is of 1.3.0 or later, so it checks tokens: requireFencing has nothing to ask.
+    // Every server that returns a next job checks fencing tokens, so requireFencing needs no check here.
     return answer.nextJob === undefined ? undefined : this.#held(answer.nextJob, this.#isLate(sentMs, 0));
   }
 
@@ -658,7 +650,10 @@ export class Worker {
       return;
     }
     await claim.log?.close();
-    const { result }: Report = await this.#reports.release(claim, delaySeconds).catch(() => ({ result: 'unknown' }));
+    const { result }: Report = await this.#reports.release(claim, delaySeconds).catch((error) => {
+      warn(`job ${claim.job.jobId}: the server rejected its release: ${wordsOf(error)}`);
+      return { result: 'unknown' };
+    });
     if (result === 'taken') {
       this.#hear(() => this.#listener.released?.(claim.job));
     } else if (result === 'lost') {

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from agwp._generated.models import *
-import json
 
 
 class ArtifactKind(str, Enum):
@@ -12,8 +11,3 @@ class ArtifactKind(str, Enum):
 
     FILE = 'file'
     JUNIT = 'junit'
-
-    @classmethod
-    def from_json(cls, json_str: str) -> ArtifactKind:
-        """Reads a JSON string. Raises ``ValueError`` if it is not one of the values."""
-        return cls(json.loads(json_str))

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from agwp._generated.models import *
-import json
 
 
 class AttestationPolicy(str, Enum):
@@ -13,8 +12,3 @@ class AttestationPolicy(str, Enum):
     NONE = 'none'
     REQUIRED = 'required'
     SIGNED = 'signed'
-
-    @classmethod
-    def from_json(cls, json_str: str) -> AttestationPolicy:
-        """Reads a JSON string. Raises ``ValueError`` if it is not one of the values."""
-        return cls(json.loads(json_str))

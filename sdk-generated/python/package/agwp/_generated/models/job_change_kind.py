@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from agwp._generated.models import *
-import json
 
 
 class JobChangeKind(str, Enum):
@@ -14,8 +13,3 @@ class JobChangeKind(str, Enum):
     RETRY = 'retry'
     RELEASE = 'release'
     MOVE = 'move'
-
-    @classmethod
-    def from_json(cls, json_str: str) -> JobChangeKind:
-        """Reads a JSON string. Raises ``ValueError`` if it is not one of the values."""
-        return cls(json.loads(json_str))

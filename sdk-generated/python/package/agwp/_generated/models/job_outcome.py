@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from agwp._generated.models import *
-import json
 
 
 class JobOutcome(str, Enum):
@@ -12,8 +11,3 @@ class JobOutcome(str, Enum):
 
     PASSED = 'passed'
     FAILED = 'failed'
-
-    @classmethod
-    def from_json(cls, json_str: str) -> JobOutcome:
-        """Reads a JSON string. Raises ``ValueError`` if it is not one of the values."""
-        return cls(json.loads(json_str))

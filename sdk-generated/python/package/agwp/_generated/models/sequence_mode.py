@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from agwp._generated.models import *
-import json
 
 
 class SequenceMode(str, Enum):
@@ -13,8 +12,3 @@ class SequenceMode(str, Enum):
     WAIT = 'wait'
     REPLACE = 'replace'
     CANCEL = 'cancel'
-
-    @classmethod
-    def from_json(cls, json_str: str) -> SequenceMode:
-        """Reads a JSON string. Raises ``ValueError`` if it is not one of the values."""
-        return cls(json.loads(json_str))

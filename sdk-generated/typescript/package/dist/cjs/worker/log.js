@@ -168,7 +168,7 @@ class LogUploader {
                     continue;
                 }
                 this.stop();
-                if (!(problem instanceof errors_js_1.LostClaim || (0, errors_js_1.isOfNoOperation)(problem))) {
+                if (!(problem instanceof errors_js_1.LostClaim)) {
                     process.emitWarning(`the server rejected the log of job ${job.jobId}, so further output is discarded: ${problem}`, 'AgwpWarning');
                 }
                 return;

@@ -63,7 +63,7 @@ class Outcome {
     /**
      * Releases the job without using up an attempt. The listener receives `released`.
      *
-     * @param delaySeconds until the job can be claimed again, whole seconds 0..2592000 (30 days). A server before 1.9.0 ignores the delay
+     * @param delaySeconds until the job can be claimed again, whole seconds 0..2592000 (30 days)
      * @throws RangeError when the delay is out of its range
      */
     static postpone(delaySeconds) {

@@ -92,7 +92,7 @@ class ServerSteps {
             }
             catch (error) {
                 if (!(error instanceof errors_js_1.AgwpError && ((0, errors_js_1.isPageOfProxy)(error) || (0, errors_js_1.mayPass)(error)))) {
-                    throw explained(error);
+                    throw error;
                 }
                 if (!(await (0, pause_js_1.pause)(error.retryAfterMs + (pauseMs * (1 + Math.random())) / 2, signal)) && this.#claim.isHeld) {
                     // The worker is shutting down, and the handler stops early because of that.
@@ -110,10 +110,3 @@ class ServerSteps {
     }
 }
 exports.ServerSteps = ServerSteps;
-function explained(error) {
-    if (!(error instanceof errors_js_1.AgwpError && (0, errors_js_1.isOfNoOperation)(error))) {
-        return error;
-    }
-    const { status, code, requestId, message } = error;
-    return new errors_js_1.AgwpError({ status, code, requestId, detail: `steps require server 1.10.0 or later: ${message}`, fieldErrors: [] }, error);
-}

@@ -2,7 +2,7 @@
 
 import type { Job } from '../models/Job.js';
 import type { JobResults } from '../results.js';
-/** Whether a call for many is worth a try. A server before release 1.3.0 has none; after two leases it may have been upgraded. */
+/** Whether a call for many is worth a try. A 1.0.0 server has none; after two leases it may have been upgraded. */
 export declare class CallsForMany {
     #private;
     private readonly leaseSeconds;

@@ -9,7 +9,7 @@ const PER_CALL_MAX = 100;
 const WAIT_MS_MAX = 10;
 const DOUBLED_MAX = 6;
 const LEASES_WITHOUT = 2;
-/** Whether a call for many is worth a try. A server before release 1.3.0 has none; after two leases it may have been upgraded. */
+/** Whether a call for many is worth a try. A 1.0.0 server has none; after two leases it may have been upgraded. */
 class CallsForMany {
     leaseSeconds;
     #againMs = 0;
@@ -98,7 +98,7 @@ class SharedCalls {
         }
         catch (failed) {
             const passes = (0, errors_js_1.mayPass)(failed);
-            // Else it was refused for the fault of one of them, or by a server before release 1.3.0.
+            // Else it was refused for the fault of one of them, or by a server without batch operations.
             this.callsForMany.refused(failed);
             waiting.forEach((each) => (passes ? each.reject(failed) : each.resolve()));
         }

@@ -62,7 +62,7 @@ export interface WorkerOptions {
     /** Seconds `close()` lets handlers run before it aborts them. 0..86400. Defaults to 10. */
     graceSeconds?: number;
     /**
-     * Works only on servers that say they check fencing tokens, which they do from release 1.2.0 on: on another the worker hands back what
+     * Works only on servers that say they check fencing tokens: on another the worker hands back what
      * it was given and `run()` rejects with UnfencedServer. Defaults to false: the token is sent anyhow.
      */
     requireFencing?: boolean;
@@ -128,7 +128,7 @@ export declare class ClaimedJob {
      * Calls `run` and saves its value with the job. If an earlier attempt has saved the step, resolves with that value instead.
      *
      * `run` is called again if the attempt ends before the value is saved. If `run` throws, nothing is saved. Transient failures of the server are
-     * retried for as long as the claim lasts. Requires server 1.10.0 or later.
+     * retried for as long as the claim lasts.
      *
      * @param name unique within the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`
      * @param run returns plain JSON of up to 64 KiB, or undefined; may be async

@@ -38,8 +38,6 @@ const GRACE_SECONDS_DEFAULT = 10;
 const GRACE_SECONDS_MAX = 86_400;
 const QUEUES_MAX = 32;
 const JOBS_PER_CLAIM_MAX = 1_000;
-/** The limit of servers before 1.10.0. */
-const JOBS_PER_CLAIM_FALLBACK = 100;
 const UNAVAILABLE_PAUSE_MS_MAX = 5_000;
 const RELEASE_WITHIN_MS = 30_000;
 /** For reports that are broken off to tell the listener so. */
@@ -182,7 +180,6 @@ class Worker {
     #pipeline;
     #closing = new AbortController();
     #wasAnswered = false;
-    #jobsPerClaim = JOBS_PER_CLAIM_MAX;
     #ended = new AbortController();
     #works = new Map();
     #claiming;
@@ -318,7 +315,7 @@ class Worker {
                 continue;
             }
             const sentMs = performance.now();
-            const claims = await this.#claims(this.#request((0, node_crypto_1.randomUUID)(), this.#waitSeconds, Math.min(free, this.#jobsPerClaim)), sentMs);
+            const claims = await this.#claims(this.#request((0, node_crypto_1.randomUUID)(), this.#waitSeconds, Math.min(free, JOBS_PER_CLAIM_MAX)), sentMs);
             if (this.#closing.signal.aborted) {
                 await Promise.all(claims.map((claim) => this.#release(claim)));
                 return;
@@ -369,11 +366,6 @@ class Worker {
             catch (problem) {
                 if (signal.aborted) {
                     break;
-                }
-                if (problem instanceof errors_js_1.AgwpError && problem.code === 'invalid_argument' && Number(request.maxJobs) > JOBS_PER_CLAIM_FALLBACK) {
-                    this.#jobsPerClaim = JOBS_PER_CLAIM_FALLBACK;
-                    request.maxJobs = JOBS_PER_CLAIM_FALLBACK;
-                    continue;
                 }
                 // A proxy has no route while its servers are replaced; before the first answer the URL is more likely wrong.
                 if (!(problem instanceof errors_js_1.AgwpError && ((this.#wasAnswered && (0, errors_js_1.isPageOfProxy)(problem)) || (0, errors_js_1.mayPass)(problem)))) {
@@ -469,7 +461,7 @@ class Worker {
             const [given] = await this.#claims(this.#request(requestId, 0, 1), sentMs).catch(() => []);
             return given;
         }
-        // A server that gives a next job is of 1.3.0 or later, so it checks tokens: requireFencing has nothing to ask.
+        // Every server that returns a next job checks fencing tokens, so requireFencing needs no check here.
         return answer.nextJob === undefined ? undefined : this.#held(answer.nextJob, this.#isLate(sentMs, 0));
     }
     #outcome(claim) {
@@ -505,7 +497,10 @@ class Worker {
             return;
         }
         await claim.log?.close();
-        const { result } = await this.#reports.release(claim, delaySeconds).catch(() => ({ result: 'unknown' }));
+        const { result } = await this.#reports.release(claim, delaySeconds).catch((error) => {
+            (0, warnings_js_1.warn)(`job ${claim.job.jobId}: the server rejected its release: ${(0, stack_trace_js_1.wordsOf)(error)}`);
+            return { result: 'unknown' };
+        });
         if (result === 'taken') {
             this.#hear(() => this.#listener.released?.(claim.job));
         }
