@@ -14,10 +14,10 @@ additionalProperties:
   generateConstructorWithAllArgs: false
   dateLibrary: java8
   sourceFolder: java
-# Kotlin would enforce JSpecify's annotation, and reject code that compiled against earlier releases.
+# Kotlin would enforce JSpecify's annotation. The README promises Kotlin callers platform types.
 importMappings:
   Nullable: dev.agwp.sdk.nullness.Nullable
-# claimJob was released with a bare list for its answer, and Java cannot overload by the answer: see AgwpClient.
+# AgwpClient.claimJob returns only the jobs, and Java cannot overload by return type.
 operationIdNameMappings:
   claimJob: claimJobWith
 files:
@@ -33,7 +33,3 @@ files:
   made_by_client.mustache:
     folder: java/dev/agwp/sdk
     destinationFilename: MadeByClient.java
-  first_signatures.mustache:
-    templateType: API
-    folder: java/dev/agwp/sdk/internal
-    destinationFilename: .java

@@ -17,7 +17,7 @@ module dev.agwp.sdk {
   exports dev.agwp.sdk.model;
   exports dev.agwp.sdk.nullness;
   exports dev.agwp.sdk.testing;
-  // The raw calls, which the jar has offered since it was an automatic module.
+  // The low-level calls, and helpers for the Kotlin SDK.
   exports dev.agwp.sdk.internal;
   exports dev.agwp.sdk.internal.stock;
 

@@ -8,7 +8,7 @@ import dev.agwp.sdk.Queries.ListJobsQuery;
 import dev.agwp.sdk.Worker;
 import dev.agwp.sdk.internal.ApiClient;
 import dev.agwp.sdk.internal.ApiException;
-import dev.agwp.sdk.internal.JobsApi;
+import dev.agwp.sdk.internal.stock.JobsApi;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import java.net.URI;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class Main {
       System.out.println("automatic, which jlink refuses: "
           + ModuleLayer.boot().modules().stream().filter(one -> one.getDescriptor().isAutomatic()).toList());
       client.listJobsAll(new ListJobsQuery().queue(args[1])).forEach(job -> System.out.println("listed: " + job.getSummary()));
-      System.out.println("raw: " + new JobsApi(raw).getJob(jobId).getState());
+      System.out.println("raw: " + new JobsApi(raw).getJob(jobId, 0).getState());
       System.out.println("guard: " + FencingGuard.createTable().contains("create table"));
       System.out.println("evidence: " + DsseEnvelope.class.getModule().getName());
     }

@@ -1,12 +1,6 @@
 package dev.agwp.sdk;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.agwp.sdk.Queries.ListAuditEventsQuery;
-import dev.agwp.sdk.Queries.ListIntegrationsQuery;
-import dev.agwp.sdk.Queries.ListJobsQuery;
-import dev.agwp.sdk.Queries.ListLeasesQuery;
-import dev.agwp.sdk.Queries.ListQueuesQuery;
-import dev.agwp.sdk.model.AuditEvent;
 import dev.agwp.sdk.model.ClaimJobRequest;
 import dev.agwp.sdk.model.CompleteJobsRequest;
 import dev.agwp.sdk.model.EnqueueJobRequest;
@@ -18,10 +12,6 @@ import dev.agwp.sdk.model.JobCompletion;
 import dev.agwp.sdk.model.JobFailure;
 import dev.agwp.sdk.model.JobHeartbeat;
 import dev.agwp.sdk.model.JobResult;
-import dev.agwp.sdk.model.ListIntegrationsResponse;
-import dev.agwp.sdk.model.ListJobsResponse;
-import dev.agwp.sdk.model.ListLeasesResponse;
-import dev.agwp.sdk.model.ListQueuesResponse;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.net.URI;
@@ -167,7 +157,7 @@ public class AgwpClient extends Operations implements AutoCloseable {
 
   /**
    * Returns a client that gives each enqueued job a random {@code request_id}, unless the job has one, and therefore retries an enqueue after a lost
-   * response. Every replica of the server must run 1.10.0 or later; an older one would create the job again. The two clients share their connections.
+   * response. The two clients share their connections.
    */
   public AgwpClient withIdempotentEnqueue() {
     return new AgwpClient(transport.withIdempotentEnqueue());
@@ -221,8 +211,6 @@ public class AgwpClient extends Operations implements AutoCloseable {
     return transport.carry(call);
   }
 
-  // The signatures from here to listAuditEvents were released before the contract made the methods (ADR-0042). No new operation needs one.
-
   /** {@link #enqueueJobs(EnqueueJobsRequest)} for a bare list of 1..1000 jobs; answers them in the same order. */
   public List<Job> enqueueJobs(List<EnqueueJobRequest> requests) {
     return enqueueJobs(new EnqueueJobsRequest().jobs(requests)).getJobs();
@@ -246,31 +234,6 @@ public class AgwpClient extends Operations implements AutoCloseable {
   /** {@link #failJobs(FailJobsRequest)} for a bare list of 1..1000 failures; answers a result for each in the same order. */
   public List<JobResult> failJobs(List<JobFailure> failures) {
     return failJobs(new FailJobsRequest().failures(failures)).getResults();
-  }
-
-  /** {@link #listJobs(ListJobsQuery)} with these parameters; null leaves one out. */
-  public ListJobsResponse listJobs(@Nullable String queue, @Nullable String state, @Nullable Integer pageSize, @Nullable String pageToken) {
-    return listJobs(new ListJobsQuery().queue(queue).state(state).pageSize(pageSize).pageToken(pageToken));
-  }
-
-  /** {@link #listQueues(ListQueuesQuery)} with these parameters; null leaves one out. */
-  public ListQueuesResponse listQueues(@Nullable Integer pageSize, @Nullable String pageToken) {
-    return listQueues(new ListQueuesQuery().pageSize(pageSize).pageToken(pageToken));
-  }
-
-  /** {@link #listLeases(ListLeasesQuery)} with these parameters; null leaves one out. */
-  public ListLeasesResponse listLeases(String repo, @Nullable Integer pageSize, @Nullable String pageToken) {
-    return listLeases(new ListLeasesQuery().repo(repo).pageSize(pageSize).pageToken(pageToken));
-  }
-
-  /** {@link #listIntegrations(ListIntegrationsQuery)} with these parameters; null leaves one out. */
-  public ListIntegrationsResponse listIntegrations(String repo, @Nullable Integer pageSize, @Nullable String pageToken) {
-    return listIntegrations(new ListIntegrationsQuery().repo(repo).pageSize(pageSize).pageToken(pageToken));
-  }
-
-  /** The events of {@link #listAuditEvents(ListAuditEventsQuery)} with these parameters; null leaves one out. */
-  public List<AuditEvent> listAuditEvents(@Nullable Long after, @Nullable Integer limit) {
-    return listAuditEvents(new ListAuditEventsQuery().after(after).limit(limit)).getEvents();
   }
 
   /** One try of each call, within the time given: for a caller that has its own plan for what comes next. */

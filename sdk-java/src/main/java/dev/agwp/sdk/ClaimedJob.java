@@ -32,11 +32,6 @@ public final class ClaimedJob {
     this.steps = new JobSteps(claim.steps());
   }
 
-  /** A released signature, which tests in this package can call. */
-  ClaimedJob(Job job, OutputStream logSink) {
-    this(job, logSink, new MemorySteps(job.getJobId()));
-  }
-
   ClaimedJob(Job job, OutputStream logSink, StepStore store) {
     this.job = job;
     this.claim = null;
@@ -118,7 +113,7 @@ public final class ClaimedJob {
   /**
    * Returns the stored value of a step. If the step does not exist, calls the function on this thread and saves its result first. The function runs
    * again if the worker crashes before the save, but only one value is ever stored. If the function throws, nothing is saved and the exception
-   * propagates. Transient errors of the server are retried for as long as the claim lasts. Requires server 1.10.0 or later.
+   * propagates. Transient errors of the server are retried for as long as the claim lasts.
    *
    * @param name 1 to 128 characters of {@code A-Z a-z 0-9 . _ : / @ -}, unique within the job
    * @param type the class of the value, which is converted like a payload, may be null, and can have up to 64 KiB of JSON

@@ -10,9 +10,6 @@ import dev.agwp.sdk.Queries.GetJobQuery;
 import dev.agwp.sdk.Queries.ListAuditEventsQuery;
 import dev.agwp.sdk.Queries.ListJobsQuery;
 import dev.agwp.sdk.Queries.ListLeasesQuery;
-import dev.agwp.sdk.internal.ApiClient;
-import dev.agwp.sdk.internal.ApiException;
-import dev.agwp.sdk.internal.JobsApi;
 import dev.agwp.sdk.model.ClaimJobRequest;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.HeartbeatJobRequest;
@@ -24,9 +21,6 @@ import dev.agwp.sdk.testing.RecordingServer.Answer;
 import dev.agwp.sdk.testing.SharedServer;
 import dev.agwp.testing.Extended;
 import dev.agwp.testing.WallClock;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.Collections;
@@ -174,32 +168,6 @@ final class OperationsTest {
       assertThatIllegalArgumentException().isThrownBy(() -> client.getJob(id)).withMessageStartingWith("job_id must be");
     }
     assertThat(proxy.seen()).isEmpty();
-  }
-
-  @Test
-  void raw_calls_are_still_made_with_the_parameters_that_they_were_released_with() throws ApiException {
-    Job job = aJob();
-    ApiClient raw = new ApiClient();
-    raw.updateBaseUri(SharedServer.uri().toString());
-
-    assertThat(new JobsApi(raw).getJob(job.getJobId())).isEqualTo(job);
-    assertThat(new JobsApi(raw).getJob(job.getJobId(), null)).isEqualTo(job);
-    assertThat(new JobsApi(raw).getJobWithHttpInfo(job.getJobId(), null).getData()).isEqualTo(job);
-    assertThat(new JobsApi(raw).listJobs(queue, null, 1, null).getJobs()).containsExactly(job);
-  }
-
-  @Test
-  void a_subclass_of_the_raw_calls_still_makes_its_own_errors() {
-    ApiClient raw = new ApiClient();
-    raw.updateBaseUri(SharedServer.uri().toString());
-    JobsApi jobs = new JobsApi(raw) {
-      @Override
-      protected ApiException getApiException(String operationId, HttpResponse<InputStream> response) throws IOException {
-        return new ApiException("mine: " + super.getApiException(operationId, response).getCode());
-      }
-    };
-
-    assertThatThrownBy(() -> jobs.getJob("none")).hasMessageContaining("mine: 404");
   }
 
   private Job aJob() {
