@@ -52,7 +52,8 @@ public class AgwpException extends RuntimeException {
 
   /** Whether the same call may be answered later: no answer came, the call came too slowly, or the server was in trouble or had too much to do. */
   boolean mayPass() {
-    return status == 0 || status == REQUEST_TIMEOUT || status == TOO_MANY_REQUESTS || status >= SERVER_ERROR || "slow_body".equals(reason);
+    return status == 0 || status == REQUEST_TIMEOUT || status == TOO_MANY_REQUESTS || "slow_body".equals(reason)
+        || status >= SERVER_ERROR && !ServerVersionCheck.REASON.equals(reason);
   }
 
   /** Whether the server has no such operation: there is none of this path, or none but those of a job with the operation's name as its id. */
@@ -78,8 +79,8 @@ public class AgwpException extends RuntimeException {
    * {@code fencing_token_required}, {@code job_ended}, {@code job_cancelled}, or {@code attestation_required}, {@code attestation_unsigned},
    * {@code attestation_invalid} or {@code attestation_mismatch}. Of leases and integrations: {@code unknown_lease}, {@code lease_held},
    * {@code not_holder}, {@code stale_fencing_token}, {@code lease_released}, {@code lease_expired}, {@code unknown_integration} or
-   * {@code stale_base}. Of all of them: {@code removed}. Of any call: {@code slow_body}. Later releases may add some. Null where none of them is why,
-   * and from servers before release 1.2.0.
+   * {@code stale_base}. Of all of them: {@code removed}. Of any call: {@code slow_body}, or {@code server_too_old} if the call needs a newer server.
+   * Later releases may add some. Null if none of them applies.
    */
   public @Nullable String reason() {
     return reason;

@@ -5,7 +5,7 @@ import dev.agwp.sdk.model.Job;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** The end of a job, which a server tells as soon as it comes. One before 1.7.0 does not wait, and is asked about once a second. */
+/** Waits for a job to finish, with long polls. */
 final class AwaitedJob {
   /** Proxies give up after 30 or 60. */
   private static final int WAIT_SECONDS_MAX = 20;
@@ -32,6 +32,7 @@ final class AwaitedJob {
         unreachable.log(failed.getMessage());
         continue;
       }
+      // A server that is shutting down ends a long poll early. The pause prevents a busy loop.
       boolean waited = System.nanoTime() - beganNanos >= TimeUnit.SECONDS.toNanos(waitSeconds);
       long pauseNanos = Math.min(TimeUnit.SECONDS.toNanos(1), untilNanos - System.nanoTime());
       if (job.getFinishedAt() != null || waitSeconds == 0 || !waited && !client.transport.rest(pauseNanos)) {

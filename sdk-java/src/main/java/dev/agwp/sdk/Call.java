@@ -15,6 +15,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -25,9 +26,13 @@ import java.util.stream.StreamSupport;
  */
 @NullMarked
 public final class Call<T> {
+  private static final Set<String> CORE_OPERATIONS =
+      Set.of("claimJob", "heartbeatJob", "heartbeatJobs", "completeJob", "completeJobs", "failJob", "failJobs");
+
   private final Class<T> answer;
   private final String method;
   private final String path;
+  private String name;
   private ObjectNode query = Transport.JSON.createObjectNode();
   /** Null for that of the client. */
   private ObjectMapper reader;
@@ -49,14 +54,21 @@ public final class Call<T> {
     this.method = method;
     String filled = path;
     for (String segment : segments) {
-      String name = filled.substring(filled.indexOf('{') + 1, filled.indexOf('}'));
+      String parameter = filled.substring(filled.indexOf('{') + 1, filled.indexOf('}'));
       // Such a URL names another resource: the call would be another operation.
       if (segment == null || List.of("", ".", "..").contains(segment)) {
-        throw new IllegalArgumentException(name + " must be a valid URL path segment, got \"" + segment + "\"");
+        throw new IllegalArgumentException(parameter + " must be a valid URL path segment, got \"" + segment + "\"");
       }
-      filled = filled.replace("{" + name + "}", ApiClient.urlEncode(segment));
+      filled = filled.replace("{" + parameter + "}", ApiClient.urlEncode(segment));
     }
     this.path = filled;
+    this.name = method + " " + path;
+  }
+
+  /** The operation's ID in the contract, which determines whether the call works on an old server. Defaults to none. */
+  public Call<T> operationId(String id) {
+    name = id;
+    return this;
   }
 
   /** The parameters: what Jackson writes as an object, such as a map without null values. Defaults to none. */
@@ -103,6 +115,20 @@ public final class Call<T> {
     return this;
   }
 
+  /** Returns the operation's ID, or else the method and the path. */
+  String name() {
+    return name;
+  }
+
+  /** Whether a worker needs this call to run a job. Such calls are sent to servers of every version. */
+  boolean isCore() {
+    return switch (name) {
+      case "getJob" -> wait.isZero();
+      case "releaseJob" -> valuesAt(body, "delay_seconds").noneMatch(Call::isGiven);
+      default -> CORE_OPERATIONS.contains(name);
+    };
+  }
+
   boolean enqueues() {
     return body != null && ("/v1/jobs".equals(path) || "/v1/jobs/batch".equals(path));
   }
@@ -113,7 +139,7 @@ public final class Call<T> {
   }
 
   Call<T> withBody(Object request) {
-    Call<T> copy = new Call<>(answer, method, path);
+    Call<T> copy = new Call<>(answer, method, path).operationId(name);
     copy.query = query;
     copy.reader = reader;
     copy.repeatWith = repeatWith;
@@ -172,7 +198,7 @@ public final class Call<T> {
           "the same page was returned twice; check that no cache or proxy in front of the server ignores the query string"),
           null);
     }
-    Call<T> following = new Call<>(answer, method, path);
+    Call<T> following = new Call<>(answer, method, path).operationId(name);
     following.query = query.deepCopy().set(parameter, value);
     following.wait = wait;
     following.reader = reader;
@@ -182,8 +208,8 @@ public final class Call<T> {
   /** One value for each item of a list on the way, a missing node where there is none. */
   private static Stream<JsonNode> valuesAt(@Nullable Object message, String field) {
     Stream<JsonNode> values = Stream.of(Transport.JSON.<JsonNode>valueToTree(message));
-    for (String name : field.split("\\.")) {
-      values = values.flatMap(value -> each(value.path(name)));
+    for (String part : field.split("\\.")) {
+      values = values.flatMap(value -> each(value.path(part)));
     }
     return values;
   }

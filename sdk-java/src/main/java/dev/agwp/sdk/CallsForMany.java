@@ -2,7 +2,7 @@ package dev.agwp.sdk;
 
 import java.util.concurrent.TimeUnit;
 
-/** Whether a call for many is worth a try. A server before release 1.3.0 has none; after two leases it may have been upgraded. */
+/** Whether to try a batch operation. A 1.0.0 server has none, but may have been upgraded two lease periods later. */
 final class CallsForMany {
   private static final int LEASES_WITHOUT = 2;
 

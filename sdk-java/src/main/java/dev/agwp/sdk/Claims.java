@@ -17,6 +17,7 @@ import org.slf4j.LoggerFactory;
 /** Gets a worker its claims and hands them back. An answer that was lost strands no job: what it gave is asked for again by its request id. */
 final class Claims {
   private static final Logger LOG = LoggerFactory.getLogger(Claims.class);
+  private static final int MAX_JOBS_PER_CLAIM = 1_000;
   private static final int UNAVAILABLE_PAUSE_MS_MAX = 5_000;
   /** A worker that does not let the server wait must not keep it busy. */
   private static final long EMPTY_CLAIMS_APART_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
@@ -28,7 +29,6 @@ final class Claims {
   private final Heartbeats heartbeats;
   private final BooleanSupplier claimsNoMore;
   private final ThrottledWarning unreachable = ThrottledWarning.unreachable();
-  private final BatchLimit limit;
   private volatile boolean wasAnswered;
 
   Claims(AgwpClient client, WorkerOptions options, WorkerListener listener, Reports reports, Heartbeats heartbeats,
@@ -39,7 +39,6 @@ final class Claims {
     this.reports = reports;
     this.heartbeats = heartbeats;
     this.claimsNoMore = claimsNoMore;
-    limit = new BatchLimit(options.leaseSeconds());
   }
 
   /**
@@ -49,7 +48,7 @@ final class Claims {
    */
   List<Claim> claim(int jobsMax) throws InterruptedException {
     long sentNanos = System.nanoTime();
-    ClaimJobRequest request = request(UUID.randomUUID().toString()).waitSeconds(options.waitSeconds()).maxJobs(Math.min(jobsMax, limit.jobs()));
+    ClaimJobRequest request = request(UUID.randomUUID().toString()).waitSeconds(options.waitSeconds()).maxJobs(Math.min(jobsMax, MAX_JOBS_PER_CLAIM));
     List<Claim> claims = untilAnswered(request, sentNanos);
     if (claims.isEmpty()) {
       new CountDownLatch(1).await(sentNanos + EMPTY_CLAIMS_APART_NANOS_MIN - System.nanoTime(), TimeUnit.NANOSECONDS);
@@ -72,7 +71,7 @@ final class Claims {
     if (report.answer() == null) {
       return untilAnswered(request(next.getRequestId()).waitSeconds(0).maxJobs(1), sentNanos).stream().findFirst().orElse(null);
     }
-    // A server that gives a next job is of 1.3.0 or later, so it checks tokens: requireFencing has nothing to ask.
+    // Every server that returns a next job also checks fencing tokens, so requireFencing needs no check here.
     Job job = report.answer().getNextJob();
     return job == null ? null : held(job, isLate(sentNanos, 0));
   }
@@ -97,10 +96,6 @@ final class Claims {
       } catch (AgwpException problem) {
         if (claimsNoMore.getAsBoolean() || Thread.interrupted()) {
           break;
-        }
-        if (limit.lowerAfter(problem, request.getMaxJobs())) {
-          request.maxJobs(BatchLimit.OF_EVERY_SERVER);
-          continue;
         }
         // A proxy has no route while its servers are replaced; before the first answer the URL is more likely wrong.
         if (!problem.mayPass() && !(wasAnswered && Transport.isPageOfProxy(problem))) {

@@ -47,7 +47,7 @@ public final class JobType<P> {
   }
 
   /**
-   * Returns a copy whose jobs have this {@code type}, so that it can share its queue with other job types. Requires server 1.10.0 or later.
+   * Returns a copy whose jobs have this {@code type}, so that it can share its queue with other job types.
    *
    * @param name 1 to 256 characters of {@code A-Z a-z 0-9 . _ : -}
    * @throws IllegalArgumentException if the name is malformed

@@ -215,10 +215,10 @@ final class LogUploader extends OutputStream {
     }
   }
 
-  /** An older server has no logs, and the heartbeats detect a lost claim, so neither deserves a warning. */
+  /** The heartbeats detect a lost claim, so it needs no warning here. */
   private void rejected(AgwpException rejection) {
     stop();
-    if (!rejection.isOfNoOperation() && !(rejection instanceof LostClaimException)) {
+    if (!(rejection instanceof LostClaimException)) {
       LOG.warn("job {}: the server rejected the log, so further output is discarded: {}", job.getJobId(), rejection.getMessage());
     }
   }

@@ -69,7 +69,7 @@ public final class Outcome {
 
   /**
    * Releases the claim and requeues the job after a delay. The attempt does not count against {@code max_attempts}, and the listener receives
-   * {@link WorkerListener#released}. A server before 1.9.0 ignores the delay.
+   * {@link WorkerListener#released}.
    *
    * @param delay 0 to 30 days, rounded up to whole seconds
    * @throws IllegalArgumentException if the delay is out of range

@@ -36,7 +36,7 @@ final class Reports {
   private static final long CLOSING_SECONDS = 5;
   private static final long PAUSE_MS_MAX = 2_000;
   private static final Duration FREE_KEY_TIMEOUT = Duration.ofSeconds(5);
-  /** A report with more evidence than this makes no others wait for it; 100 with less fit in a call. */
+  /** A report with more evidence than this makes no others wait for it. */
   private static final int SHARED_BYTES_MAX = 16 * 1024;
   private static final int CONCURRENT_RETRIES = 256;
   private static final int UTF8_BYTES_PER_CHAR_MAX = 3;

@@ -106,10 +106,6 @@ final class ServerSteps implements StepStore {
     if (Transport.isPageOfProxy(failed)) {
       return;
     }
-    if (failed.isOfNoOperation()) {
-      throw new AgwpException(new Refusal(failed.status(), failed.code(), null,
-          "the server does not support steps; upgrade every replica to 1.10.0 or later", List.of(), failed.requestId()), failed);
-    }
     if (failed instanceof LostClaimException) {
       claim.loseByRejection(failed.reason(), String.valueOf(failed.getMessage()));
       throw failed;

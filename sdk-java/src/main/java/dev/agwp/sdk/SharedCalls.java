@@ -19,8 +19,10 @@ import java.util.function.Function;
  * @param <R> a report with the id of its job
  */
 final class SharedCalls<R> {
-  /** A call with more reports than every server accepts stays well below the server's body limit. */
-  private static final int LARGE_CALL_BYTES_MAX = 1024 * 1024;
+  private static final int MAX_REPORTS_PER_CALL = 1_000;
+  /** A call accepts no further report at this size, so that it stays well below the server's body limit. */
+  private static final int FULL_CALL_BYTES = 1024 * 1024;
+  private static final int PAYLOAD_TOO_LARGE = 413;
   /** Doubled for each further call under way: a server that is slow since it has much to do gets fewer and fuller ones. */
   private static final long WAIT_MS_MAX = 10;
   private static final int DOUBLED_MAX = 6;
@@ -29,7 +31,6 @@ final class SharedCalls<R> {
   private final Function<R, Job> one;
   private final Function<List<R>, List<JobResult>> many;
   private final CallsForMany callsForMany;
-  private final BatchLimit limit;
   // Threads of their own, so that a handler which is interrupted breaks no call off. Not shut down: a handler may outlive its worker.
   private final ExecutorService senders = Executors.newCachedThreadPool(Threads.named("agwp-report"));
   private final List<Waiting<R>> waiting = new ArrayList<>();
@@ -46,7 +47,6 @@ final class SharedCalls<R> {
     this.one = one;
     this.many = many;
     callsForMany = new CallsForMany(leaseSeconds);
-    limit = new BatchLimit(leaseSeconds);
   }
 
   /** Answers and throws as the call for one does. */
@@ -116,9 +116,9 @@ final class SharedCalls<R> {
   }
 
   private synchronized List<Waiting<R>> next() {
-    int maxCount = Math.min(limit.jobs(), waiting.size());
+    int maxCount = Math.min(MAX_REPORTS_PER_CALL, waiting.size());
     int count = 0;
-    for (int bytes = 0; count < maxCount && (count < BatchLimit.OF_EVERY_SERVER || bytes < LARGE_CALL_BYTES_MAX); count++) {
+    for (int bytes = 0; count < maxCount && bytes < FULL_CALL_BYTES; count++) {
       bytes += waiting.get(count).bytes();
     }
     List<Waiting<R>> longest = waiting.subList(0, count);
@@ -150,12 +150,13 @@ final class SharedCalls<R> {
     } catch (AgwpException failed) {
       if (reports.size() == 1 || failed.mayPass()) {
         reports.forEach(each -> each.answer().completeExceptionally(failed));
-      } else if (limit.lowerAfter(failed, reports.size())) {
-        for (int from = 0; from < reports.size(); from += BatchLimit.OF_EVERY_SERVER) {
-          sendTogether(reports.subList(from, Math.min(reports.size(), from + BatchLimit.OF_EVERY_SERVER)));
-        }
+      } else if (failed.status() == PAYLOAD_TOO_LARGE) {
+        // A proxy may have a lower body limit than the server.
+        int half = reports.size() / 2;
+        sendTogether(reports.subList(0, half));
+        sendTogether(reports.subList(half, reports.size()));
       } else {
-        // For the fault of one of them, or by a server before release 1.3.0.
+        // One report is invalid, or the server has no batch operations. Each report is then sent alone.
         callsForMany.refused(failed);
       }
     }

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -63,7 +64,8 @@ final class Transport {
   private final int triesMax;
   /** The time for all tries of a call together, in place of the request timeout; null for no such limit. */
   private final Duration inAll;
-  private final Enqueueing enqueueing;
+  private final boolean generatesRequestIds;
+  private final ServerVersionCheck versionCheck;
 
   Transport(URI server, Connections connections, Bearer bearer, ObjectMapper reader, Duration requestTimeout, int triesMax) {
     this(server, connections, null, bearer, reader, requestTimeout, triesMax);
@@ -85,10 +87,11 @@ final class Transport {
     this.requestTimeout = requestTimeout;
     this.triesMax = triesMax;
     this.inAll = null;
-    this.enqueueing = new Enqueueing(false);
+    this.generatesRequestIds = false;
+    this.versionCheck = new ServerVersionCheck();
   }
 
-  private Transport(Transport shared, Duration requestTimeout, int triesMax, Duration inAll, Enqueueing enqueueing) {
+  private Transport(Transport shared, Duration requestTimeout, int triesMax, Duration inAll, boolean generatesRequestIds) {
     this.server = shared.server;
     this.connections = shared.connections;
     this.recorder = shared.recorder;
@@ -98,19 +101,20 @@ final class Transport {
     this.requestTimeout = requestTimeout;
     this.triesMax = triesMax;
     this.inAll = inAll;
-    this.enqueueing = enqueueing;
+    this.generatesRequestIds = generatesRequestIds;
+    this.versionCheck = shared.versionCheck;
   }
 
   Transport withRequestTimeout(Duration timeout) {
-    return new Transport(this, timeout, triesMax, inAll, enqueueing);
+    return new Transport(this, timeout, triesMax, inAll, generatesRequestIds);
   }
 
   Transport withTriesMax(int tries) {
-    return new Transport(this, requestTimeout, tries, inAll, enqueueing);
+    return new Transport(this, requestTimeout, tries, inAll, generatesRequestIds);
   }
 
   Transport withIdempotentEnqueue() {
-    return new Transport(this, requestTimeout, triesMax, inAll, new Enqueueing(true));
+    return new Transport(this, requestTimeout, triesMax, inAll, true);
   }
 
   Duration requestTimeout() {
@@ -118,12 +122,12 @@ final class Transport {
   }
 
   Transport within(Duration most) {
-    return new Transport(this, requestTimeout, triesMax, most, enqueueing);
+    return new Transport(this, requestTimeout, triesMax, most, generatesRequestIds);
   }
 
   <T> T carry(Call<T> call) {
-    if (call.enqueues()) {
-      return enqueueing.carry(call, this::tries);
+    if (generatesRequestIds && call.enqueues()) {
+      return tries(call.withBody(Enqueueing.withRequestIds(call.requestBody())));
     }
     return call.isOfHolder() ? lostClaimTold(() -> tries(call)) : tries(call);
   }
@@ -134,9 +138,11 @@ final class Transport {
 
   private <T> T tries(Call<T> call) {
     long untilNanos = System.nanoTime() + (inAll == null ? Long.MAX_VALUE : inAll.toNanos());
+    ServerVersionCheck.Probe probe = () -> getRoot(timeout(Duration.ZERO, untilNanos));
+    versionCheck.checkBeforeSending(call, probe);
     for (int tries = 1;; tries++) {
       try {
-        return once(call, inAll == null ? requestTimeout.plus(call.waitOfServer()) : Duration.ofNanos(Math.max(1, untilNanos - System.nanoTime())));
+        return once(call, timeout(call.waitOfServer(), untilNanos), probe);
       } catch (JsonProcessingException unwritable) {
         throw new NoAnswerException(Refusal.unavailable("not sent to " + server + ": " + unwritable.getMessage()), unwritable);
       } catch (UncheckedIOException noToken) {
@@ -150,7 +156,24 @@ final class Transport {
     }
   }
 
-  private <T> T once(Call<T> call, Duration timeout) throws ApiException, JsonProcessingException {
+  private Duration timeout(Duration serverWait, long untilNanos) {
+    return inAll == null ? requestTimeout.plus(serverWait) : Duration.ofNanos(Math.max(1, untilNanos - System.nanoTime()));
+  }
+
+  private Optional<HttpResponse<byte[]>> getRoot(Duration timeout) {
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base() + "/")).header("Accept", "application/json").timeout(timeout);
+    try {
+      bearer.authorize(request);
+      return Optional.of(connections.send(request.build(), System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout)));
+    } catch (IOException | UncheckedIOException noResponse) {
+      return Optional.empty();
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+
+  private <T> T once(Call<T> call, Duration timeout, ServerVersionCheck.Probe probe) throws ApiException, JsonProcessingException {
     HttpRequest.Builder request = call.request(base()).timeout(timeout);
     bearer.authorize(request);
     try {
@@ -158,6 +181,7 @@ final class Transport {
         return call.read(reader, recorder.respond(call, request.build()));
       }
       HttpResponse<byte[]> answer = connections.send(request.build(), System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout));
+      versionCheck.checkResponse(call, answer, probe);
       int status = answer.statusCode();
       if (status >= REDIRECT) {
         throw new ApiException(status, "status " + status, answer.headers(), new String(answer.body(), StandardCharsets.UTF_8));

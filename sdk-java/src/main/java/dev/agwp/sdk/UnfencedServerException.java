@@ -2,16 +2,13 @@ package dev.agwp.sdk;
 
 import dev.agwp.sdk.nullness.NullMarked;
 
-/**
- * A worker that requires fencing met a server that does not say it checks fencing tokens: one before release 1.2.0. The jobs it gave
- * were handed back. Upgrade the servers, all of them, before the workers require it.
- */
+/** A worker requires fencing, but the server does not report that it checks fencing tokens. The worker has released the jobs that it claimed. */
 @NullMarked
 public final class UnfencedServerException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   UnfencedServerException() {
-    super("the server does not report that it checks fencing tokens (fencing_enforced, since release 1.2.0), so the claimed jobs were released. "
+    super("the server does not report that it checks fencing tokens (fencing_enforced), so the claimed jobs were released. "
         + "Upgrade the server, or do not use requireFencing");
   }
 }

@@ -197,8 +197,8 @@ public final class Worker implements AutoCloseable {
     }
 
     /**
-     * Works only on servers that say they check fencing tokens, which they do from release 1.2.0 on: on another the worker hands back
-     * what it was given and ends with {@link UnfencedServerException}. Not required by default: the token is sent anyhow.
+     * Requires a server that reports that it checks fencing tokens. On any other, the worker releases its jobs and stops with
+     * {@link UnfencedServerException}. Off by default; the worker always sends the token.
      */
     public Builder requireFencing() {
       requireFencing = true;

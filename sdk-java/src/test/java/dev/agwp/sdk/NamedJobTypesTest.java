@@ -3,15 +3,9 @@ package dev.agwp.sdk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.agwp.sdk.testing.RecordingServer;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.api.parallel.Resources;
 
 final class NamedJobTypesTest {
   record Mail(String to) {}
@@ -60,22 +54,6 @@ final class NamedJobTypesTest {
         .run(job -> Outcome.passed(job.children("send", List.of(WELCOME.request(MAIL))).get(0).getSummary()));
 
     assertThat(outcome).isEqualTo(Outcome.passed("welcome"));
-  }
-
-  @Test
-  @ResourceLock(Resources.SYSTEM_ERR)
-  void the_client_warns_if_the_server_ignores_the_type() {
-    PrintStream original = System.err;
-    ByteArrayOutputStream errors = new ByteArrayOutputStream();
-    System.setErr(new PrintStream(errors, true, StandardCharsets.UTF_8));
-    try (RecordingServer server = new RecordingServer(request -> new RecordingServer.Answer(201, "{\"job_id\": \"j\"}"));
-        AgwpClient client = AgwpClient.builder(server.uri()).build()) {
-      client.enqueue(WELCOME, MAIL);
-    } finally {
-      System.setErr(original);
-    }
-
-    assertThat(errors.toString(StandardCharsets.UTF_8)).contains("the server ignored the type of job j;");
   }
 
   @Test

@@ -96,15 +96,14 @@ final class WorkerBatchingTest extends WorkerOnServer {
   }
 
   @Test
-  void worker_falls_back_to_batches_of_100_if_the_server_rejects_larger_ones() {
+  void batch_of_reports_is_split_after_413() {
     List<String> jobs = enqueueBatch(JOBS, new EnqueueJobRequest());
-    proxy.faults(request -> size(request) > 100 ? Fault.ANSWER_400 : Fault.PASS);
+    proxy.faults(request -> !CLAIM.test(request) && size(request) > 50 ? Fault.ANSWER_413 : Fault.PASS);
 
     runWithDelayedReports();
 
     assertAllSucceededInOneAttempt(jobs);
-    assertThat(seen(CLAIM)).extracting(WorkerBatchingTest::size).startsWith(JOBS + 1, 100);
-    assertThat(seen(CLAIM.negate())).anyMatch(report -> size(report) > 100).anyMatch(report -> size(report) == 100);
+    assertThat(seen(CLAIM.negate())).anyMatch(report -> size(report) > 100).hasSizeLessThan(JOBS / 4);
   }
 
   @Test

@@ -35,7 +35,7 @@ record Serving(Process process, URI uri) {
       ProcessBuilder server = new ProcessBuilder(command).redirectError(log);
       // These variables configure a real server, whose files and collector a test must not use.
       server.environment().keySet().removeIf(name -> name.startsWith("AGWP_") || name.startsWith("OTEL_"));
-      // For when this process is killed. Not as an option, which servers before 1.8.0 would refuse.
+      // For when this process is killed. A server ignores an unknown variable, but would reject an unknown option.
       server.environment().put("AGWP_STOP_WITH_PID", String.valueOf(ProcessHandle.current().pid()));
       Process process = server.start();
       return addressOf(process).map(uri -> new Serving(process, uri));

@@ -146,7 +146,7 @@ final class AgLease implements Callable<Integer> {
   }
 
   private static String hint(AgwpException refused) {
-    return "not_found".equals(refused.code()) ? ". --server is the server's address without a path; servers before 1.5.0 have no leases." : "";
+    return "not_found".equals(refused.code()) ? ". --server is the server's address without a path." : "";
   }
 
   private FileLease acquireUnlessStopped(AgwpClient client) {

@@ -95,7 +95,7 @@ final class AgWorker implements Callable<Integer> {
   private int concurrency;
 
   @Option(names = "--require-fencing",
-      description = "Release claimed jobs and exit with 4 unless the server checks fencing tokens, as releases from 1.2.0 on do (default: send the "
+      description = "Release claimed jobs and exit with 4 unless the server checks fencing tokens (default: send the "
           + "tokens whether or not the server checks them).")
   private boolean requireFencing;
 

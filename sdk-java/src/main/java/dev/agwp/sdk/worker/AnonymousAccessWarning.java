@@ -21,12 +21,19 @@ final class AnonymousAccessWarning implements Runnable {
     if (tested.getAndSet(true)) {
       return;
     }
-    try (AgwpClient anonymous = server.anonymousClient()) {
-      anonymous.withTriesMax(1).getAuditHead();
+    if (acceptsAnonymousCalls()) {
       warnings.accept(server.uri() + " accepts calls without a token, so checks with network: true can read and change its jobs. "
           + "Create tokens with agwp-server token create.");
+    }
+  }
+
+  private boolean acceptsAnonymousCalls() {
+    try (AgwpClient anonymous = server.anonymousClient()) {
+      anonymous.withTriesMax(1).getAuditHead();
+      return true;
     } catch (AgwpException rejected) {
-      // The server requires credentials.
+      // The client reports an old server only for a request that has passed authentication.
+      return "server_too_old".equals(rejected.reason());
     }
   }
 }

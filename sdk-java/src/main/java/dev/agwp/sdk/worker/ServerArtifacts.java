@@ -136,10 +136,6 @@ final class ServerArtifacts implements ArtifactStore {
 
   private static IOException translate(AgwpException failure) {
     String message = String.valueOf(failure.getMessage());
-    if (message.contains("no operation has this path")) {
-      // Not the commit's fault, and a retry can reach a newer replica.
-      return new IOException("artifacts need a server of version 1.10.0 or later", failure);
-    }
     return failure.status() == PAYLOAD_TOO_LARGE ? new RejectedException(message) : new IOException(message, failure);
   }
 }

@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
@@ -16,7 +17,11 @@ public final class RecordingServer implements AutoCloseable {
   /** @param authorization the header, null for none */
   public record Seen(String method, String path, String authorization) {}
 
-  public record Answer(int status, String json) {}
+  public record Answer(int status, String json, Map<String, String> headers) {
+    public Answer(int status, String json) {
+      this(status, json, Map.of());
+    }
+  }
 
   private final HttpServer http;
   private final List<Seen> seen = new CopyOnWriteArrayList<>();
@@ -36,6 +41,7 @@ public final class RecordingServer implements AutoCloseable {
         Answer answer = answers.apply(request);
         byte[] body = answer.json().getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", answer.status() < 400 ? "application/json" : "application/problem+json");
+        answer.headers().forEach(exchange.getResponseHeaders()::set);
         exchange.sendResponseHeaders(answer.status(), body.length);
         exchange.getResponseBody().write(body);
       }

@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -306,6 +307,19 @@ final class AgLeaseTest {
       process.destroy();
       assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
       assertThat(other.seen()).contains(new Seen("POST", "/v1/leases/l/release", "Bearer second"));
+    }
+  }
+
+  @Test
+  void old_server_is_reported_and_the_command_does_not_run() {
+    Path ran = folder.resolve("ran");
+    Answer notFound = new Answer(404, "{\"code\": \"not_found\"}", Map.of("X-Request-Id", "r1"));
+    try (RecordingServer old = new RecordingServer(request -> notFound)) {
+      Finished rejected = Command.run(command("--server", old.uri().toString(), "--repo", repo, "--path", "a", "--", "touch", ran.toString()));
+
+      assertThat(rejected.status()).isEqualTo(69);
+      assertThat(rejected.output()).contains("acquireLease needs AGWP server 1.10.0 or later");
+      assertThat(ran).doesNotExist();
     }
   }
 
