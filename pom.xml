@@ -542,7 +542,6 @@
               <exclude>sdk-generated/kotlin/package/src/main/kotlin/dev/agwp/kotlin/*/*.kt</exclude>
               <exclude>**/MadeByClient.kt</exclude>
               <exclude>**/Operations.kt</exclude>
-              <exclude>**/Tags.kt</exclude>
             </excludes>
             <ktlint>
               <version>1.8.0</version>

@@ -1,8 +1,7 @@
-# The default library would send requests in the last format the contract offers, Protobuf, and cannot write it; with
-# Retrofit they are JSON.
 generatorName: kotlin
 additionalProperties:
   packageName: dev.agwp.kotlin
+  # The library's client is not generated. The templates depend on its spelling of paths and types.
   library: jvm-retrofit2
   # Keeps the integers of a payload exact, and unknown fields beside the known ones.
   serializationLibrary: jackson
@@ -12,9 +11,6 @@ additionalProperties:
 instantiationTypes:
   map: dev.agwp.kotlin.Message
 files:
-  tags.mustache:
-    folder: src/main/kotlin/dev/agwp/kotlin
-    destinationFilename: Tags.kt
   operations.mustache:
     folder: src/main/kotlin/dev/agwp/kotlin
     destinationFilename: Operations.kt
@@ -28,4 +24,7 @@ globalProperties:
   modelDocs: "false"
   apiTests: "false"
   modelTests: "false"
-  supportingFiles: ApiClient.kt,CollectionFormats.kt,HttpBearerAuth.kt,Serializer.kt,Tags.kt,Operations.kt,MadeByClient.kt
+  supportingFiles: Serializer.kt,Operations.kt,MadeByClient.kt
+# Without "apis" above, operations.mustache would see no operations.
+openapiGeneratorIgnoreList:
+  - src/main/kotlin/dev/agwp/kotlin/apis/**

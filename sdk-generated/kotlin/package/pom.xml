@@ -37,8 +37,6 @@
     <serialization.version>1.9.0</serialization.version>
     <slf4j.version>2.0.20</slf4j.version>
     <jackson.version>2.23.1</jackson.version>
-    <retrofit.version>3.0.0</retrofit.version>
-    <okhttp.version>4.12.0</okhttp.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <junit.version>6.1.3</junit.version>
@@ -68,31 +66,6 @@
       <artifactId>agwp-sdk</artifactId>
       <version>${project.version}</version>
       <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.squareup.okhttp3</groupId>
-      <artifactId>okhttp</artifactId>
-      <version>${okhttp.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.squareup.okhttp3</groupId>
-      <artifactId>logging-interceptor</artifactId>
-      <version>${okhttp.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.squareup.retrofit2</groupId>
-      <artifactId>retrofit</artifactId>
-      <version>${retrofit.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.squareup.retrofit2</groupId>
-      <artifactId>converter-jackson</artifactId>
-      <version>${retrofit.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.squareup.retrofit2</groupId>
-      <artifactId>converter-scalars</artifactId>
-      <version>${retrofit.version}</version>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -87,7 +87,8 @@ final class MavenCentralTest {
     Files.writeString(folder.resolve("pom.xml"), USER.formatted(folder.resolve("repository").toUri(), VERSION));
     String resolved = run("mvn", "--batch-mode", "--no-transfer-progress", "-Dmaven.repo.local=" + folder.resolve("local"),
         "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:list");
-    assertThat(resolved).contains(PUBLISHED).contains("jackson-databind", "kotlin-stdlib").doesNotContain("[WARNING]", "picocli", "protobuf");
+    assertThat(resolved).contains(PUBLISHED).contains("jackson-databind", "kotlin-stdlib")
+        .doesNotContain("[WARNING]", "picocli", "protobuf", "okhttp");
   }
 
   private static List<String> demandedFiles() {

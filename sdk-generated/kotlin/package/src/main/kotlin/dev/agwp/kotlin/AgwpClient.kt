@@ -66,7 +66,7 @@ open class AgwpClient internal constructor(transport: Transport) : Operations(tr
 
   /**
    * Returns a client that gives each enqueued job a random `requestId`, unless the job has one, and therefore retries an enqueue after a lost
-   * response. Every replica of the server must run 1.10.0 or later; an older one would create the job again. The two clients share their connections.
+   * response. The two clients share their connections.
    */
   fun withIdempotentEnqueue(): AgwpClient = AgwpClient(Transport(transport.java.withIdempotentEnqueue()))
 

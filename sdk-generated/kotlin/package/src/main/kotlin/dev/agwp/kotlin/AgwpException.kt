@@ -24,12 +24,12 @@ open class AgwpException internal constructor(refusal: Refusal, cause: Throwable
   /** The HTTP status; 0 when no answer came. */
   val status: Int = refusal.status
 
-  /** The kind of problem, for example `invalid_argument`. When something in between answered it is `internal`, and from [answer] null. */
+  /** The kind of problem, for example `invalid_argument`. When something in between answered it is `internal`. */
   val code: String? = refusal.code
 
   /**
-   * Why a call on a job, a lease or an integration was refused, for example `stale_fencing_token`; any call can have `slow_body`. Null where the code
-   * says all.
+   * Why a call on a job, a lease or an integration was refused, for example `stale_fencing_token`; any call can have `slow_body` or
+   * `server_too_old`. Null where the code says all.
    */
   val reason: String? = refusal.reason
 
@@ -55,7 +55,7 @@ class AccessRefusedException internal constructor(refusal: Refusal, cause: Throw
  */
 class NoAnswerException internal constructor(refusal: Refusal, cause: Throwable?) : AgwpException(refusal, cause)
 
-/** A [Worker] that requires fencing met a server before release 1.2.0, and handed its jobs back. Upgrade all servers first. */
+/** A [Worker] requires fencing, but the server does not report that it checks fencing tokens. The worker has released the jobs that it claimed. */
 class UnfencedServerException internal constructor(message: String?) : RuntimeException(message)
 
 internal class Refusal(

@@ -51,7 +51,7 @@ class ClaimedJob internal constructor(internal val claim: dev.agwp.sdk.ClaimedJo
   /**
    * Returns the stored value of a step. If the step does not exist, runs the block and saves its result first. The block runs again if the worker
    * crashes before the save, but only one value is ever stored. If the block throws, nothing is saved and the exception propagates. Transient errors
-   * of the server are retried for as long as the claim lasts. Requires server 1.10.0 or later. This function is inline, so the caller needs a
+   * of the server are retried for as long as the claim lasts. This function is inline, so the caller needs a
    * `jvmTarget` of 17 or later.
    *
    * @param T the type of the value, which is converted like a typed payload, may be null or `Unit`, and can have up to 64 KiB of JSON

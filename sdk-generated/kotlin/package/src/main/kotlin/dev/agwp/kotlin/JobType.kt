@@ -38,7 +38,7 @@ class JobType<P : Any> private constructor(
     this(queue, payloadClass.java, strict, defaults)
 
   /**
-   * Returns a copy whose jobs have this `type`, so that it can share its queue with other job types. Requires server 1.10.0 or later.
+   * Returns a copy whose jobs have this `type`, so that it can share its queue with other job types.
    *
    * @param name 1 to 256 characters of `A-Z a-z 0-9 . _ : -`
    * @throws IllegalArgumentException if the name is malformed

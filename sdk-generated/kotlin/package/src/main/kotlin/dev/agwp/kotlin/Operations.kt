@@ -20,7 +20,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * - `permission_denied`:
    */
   suspend fun getPermissions(): Permissions =
-    transport.carry(Call(Permissions::class.java, "GET", "/v1/permissions"))
+    transport.carry(Call(Permissions::class.java, "GET", "/v1/permissions")
+      .operationId("getPermissions"))
 
   /**
    * Upload part of an artifact.
@@ -53,6 +54,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Upload part of an artifact, using a request object. */
   suspend fun appendJobArtifact(jobId: String, request: AppendJobArtifactRequest): AppendJobArtifactResponse =
     transport.carry(Call(AppendJobArtifactResponse::class.java, "POST", "/v1/jobs/{job_id}/artifacts", jobId)
+      .operationId("appendJobArtifact")
       .body(filled(request))
       .repeatAlways()
       .ofHolder())
@@ -84,6 +86,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Download part of a dependency's artifact, using a request object. */
   suspend fun getDependencyArtifact(jobId: String, request: GetDependencyArtifactRequest): ArtifactChunk =
     transport.carry(Call(ArtifactChunk::class.java, "POST", "/v1/jobs/{job_id}/dependency-artifacts/content", jobId)
+      .operationId("getDependencyArtifact")
       .body(filled(request))
       .repeatAlways()
       .ofHolder())
@@ -105,6 +108,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun getJobArtifact(jobId: String, name: kotlin.String, offset: kotlin.Long? = null, ): ArtifactChunk =
     transport.carry(Call(ArtifactChunk::class.java, "GET", "/v1/jobs/{job_id}/artifacts/content", jobId)
+      .operationId("getJobArtifact")
       .query(given("name" to name, "offset" to offset, )))
 
   /**
@@ -132,6 +136,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** List the artifacts of a held job's dependencies, using a request object. */
   suspend fun listDependencyArtifacts(jobId: String, request: ListDependencyArtifactsRequest): DependencyArtifacts =
     transport.carry(Call(DependencyArtifacts::class.java, "POST", "/v1/jobs/{job_id}/dependency-artifacts", jobId)
+      .operationId("listDependencyArtifacts")
       .body(filled(request))
       .repeatAlways()
       .ofHolder())
@@ -153,11 +158,13 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun listJobArtifacts(jobId: String, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): ListJobArtifactsResponse =
     transport.carry(Call(ListJobArtifactsResponse::class.java, "GET", "/v1/jobs/{job_id}/artifacts", jobId)
+      .operationId("listJobArtifacts")
       .query(given("page_size" to pageSize, "page_token" to pageToken, )))
 
   /** Emits all items of [listJobArtifacts] as a cold flow that fetches pages on demand. */
   fun listJobArtifactsAll(jobId: String, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): Flow<Artifact> =
     transport.items(Call(ListJobArtifactsResponse::class.java, "GET", "/v1/jobs/{job_id}/artifacts", jobId)
+      .operationId("listJobArtifacts")
       .query(given("page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.artifacts }
 
   /**
@@ -172,7 +179,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * - `unavailable`:
    */
   suspend fun getAuditHead(): AuditHead =
-    transport.carry(Call(AuditHead::class.java, "GET", "/v1/audit/head"))
+    transport.carry(Call(AuditHead::class.java, "GET", "/v1/audit/head")
+      .operationId("getAuditHead"))
 
   /**
    * List audit log events in order.
@@ -189,11 +197,13 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun listAuditEvents(after: kotlin.Long? = null, limit: kotlin.Int? = null, ): ListAuditEventsResponse =
     transport.carry(Call(ListAuditEventsResponse::class.java, "GET", "/v1/audit/events")
+      .operationId("listAuditEvents")
       .query(given("after" to after, "limit" to limit, )))
 
   /** Emits all items of [listAuditEvents] as a cold flow that fetches pages on demand. */
   fun listAuditEventsAll(after: kotlin.Long? = null, limit: kotlin.Int? = null, ): Flow<AuditEvent> =
     transport.items(Call(ListAuditEventsResponse::class.java, "GET", "/v1/audit/events")
+      .operationId("listAuditEvents")
       .query(given("after" to after, "limit" to limit, )), "events.seq", "after") { it.events }
 
   /**
@@ -216,6 +226,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun watchEvents(queue: kotlin.String? = null, jobId: kotlin.String? = null, kinds: kotlin.String? = null, after: kotlin.Long? = null, waitSeconds: kotlin.Int? = null, ): WatchEventsResponse =
     transport.carry(Call(WatchEventsResponse::class.java, "GET", "/v1/events")
+      .operationId("watchEvents")
       .query(given("queue" to queue, "job_id" to jobId, "kinds" to kinds, "after" to after, "wait_seconds" to waitSeconds, ))
       .waits(waitSeconds))
 
@@ -248,6 +259,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Create a gate, or replace its checks, using a request object. */
   suspend fun createGate(request: CreateGateRequest): CreateGateResponse =
     transport.carry(Call(CreateGateResponse::class.java, "POST", "/v1/gates")
+      .operationId("createGate")
       .body(filled(request))
       .repeatAlways())
 
@@ -265,7 +277,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * - `not_found`:
    */
   suspend fun getGate(gateId: String, ): Gate =
-    transport.carry(Call(Gate::class.java, "GET", "/v1/gates/{gate_id}", gateId))
+    transport.carry(Call(Gate::class.java, "GET", "/v1/gates/{gate_id}", gateId)
+      .operationId("getGate"))
 
   /**
    * List gates.
@@ -288,11 +301,13 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun listGates(commit: kotlin.String? = null, repository: kotlin.String? = null, branch: kotlin.String? = null, author: kotlin.String? = null, text: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, includeChecks: kotlin.Boolean? = null, ): ListGatesResponse =
     transport.carry(Call(ListGatesResponse::class.java, "GET", "/v1/gates")
+      .operationId("listGates")
       .query(given("commit" to commit, "repository" to repository, "branch" to branch, "author" to author, "text" to text, "page_size" to pageSize, "page_token" to pageToken, "include_checks" to includeChecks, )))
 
   /** Emits all items of [listGates] as a cold flow that fetches pages on demand. */
   fun listGatesAll(commit: kotlin.String? = null, repository: kotlin.String? = null, branch: kotlin.String? = null, author: kotlin.String? = null, text: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, includeChecks: kotlin.Boolean? = null, ): Flow<Gate> =
     transport.items(Call(ListGatesResponse::class.java, "GET", "/v1/gates")
+      .operationId("listGates")
       .query(given("commit" to commit, "repository" to repository, "branch" to branch, "author" to author, "text" to text, "page_size" to pageSize, "page_token" to pageToken, "include_checks" to includeChecks, )), "next_page_token", "page_token") { it.gates }
 
   /**
@@ -309,7 +324,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * - `not_found`:
    */
   suspend fun getIntegration(integrationId: String, ): Integration =
-    transport.carry(Call(Integration::class.java, "GET", "/v1/integrations/{integration_id}", integrationId))
+    transport.carry(Call(Integration::class.java, "GET", "/v1/integrations/{integration_id}", integrationId)
+      .operationId("getIntegration"))
 
   /**
    * Record a change if the caller still holds its file leases.
@@ -340,6 +356,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Record a change if the caller still holds its file leases, using a request object. */
   suspend fun integrate(request: IntegrateRequest): Integration =
     transport.carry(Call(Integration::class.java, "POST", "/v1/integrations")
+      .operationId("integrate")
       .body(filled(request))
       .repeatAlways())
 
@@ -359,11 +376,13 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun listIntegrations(repo: kotlin.String, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): ListIntegrationsResponse =
     transport.carry(Call(ListIntegrationsResponse::class.java, "GET", "/v1/integrations")
+      .operationId("listIntegrations")
       .query(given("repo" to repo, "page_size" to pageSize, "page_token" to pageToken, )))
 
   /** Emits all items of [listIntegrations] as a cold flow that fetches pages on demand. */
   fun listIntegrationsAll(repo: kotlin.String, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): Flow<Integration> =
     transport.items(Call(ListIntegrationsResponse::class.java, "GET", "/v1/integrations")
+      .operationId("listIntegrations")
       .query(given("repo" to repo, "page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.integrations }
 
   /**
@@ -400,6 +419,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Cancel, retry, release or move jobs in bulk, using a request object. */
   suspend fun changeJobs(request: ChangeJobsRequest): JobChange =
     transport.carry(Call(JobChange::class.java, "POST", "/v1/job-changes")
+      .operationId("changeJobs")
       .body(filled(request))
       .repeatWith("request_id"))
 
@@ -417,7 +437,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * - `not_found`:
    */
   suspend fun getJobChange(jobChangeId: String, ): JobChange =
-    transport.carry(Call(JobChange::class.java, "GET", "/v1/job-changes/{job_change_id}", jobChangeId))
+    transport.carry(Call(JobChange::class.java, "GET", "/v1/job-changes/{job_change_id}", jobChangeId)
+      .operationId("getJobChange"))
 
   /**
    * Stop a bulk operation.
@@ -436,6 +457,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun stopJobChange(jobChangeId: String, ): JobChange =
     transport.carry(Call(JobChange::class.java, "POST", "/v1/job-changes/{job_change_id}/stop", jobChangeId)
+      .operationId("stopJobChange")
       .repeatAlways())
 
   /**
@@ -456,6 +478,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun cancelJob(jobId: String, ): Job =
     transport.carry(Call(Job::class.java, "POST", "/v1/jobs/{job_id}/cancel", jobId)
+      .operationId("cancelJob")
       .repeatAlways())
 
   /**
@@ -483,6 +506,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Claim jobs for a worker, using a request object. */
   suspend fun claimJob(request: ClaimJobRequest): ClaimJobResponse =
     transport.carry(Call(ClaimJobResponse::class.java, "POST", "/v1/jobs/claim")
+      .operationId("claimJob")
       .body(filled(request))
       .repeatAlways()
       .waits(request.waitSeconds))
@@ -519,6 +543,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Complete a job with an outcome, using a request object. */
   suspend fun completeJob(jobId: String, request: CompleteJobRequest): Job =
     transport.carry(Call(Job::class.java, "POST", "/v1/jobs/{job_id}/complete", jobId)
+      .operationId("completeJob")
       .body(filled(request))
       .repeatWith("fencing_token")
       .ofHolder())
@@ -544,6 +569,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Complete up to 1000 jobs, using a request object. */
   suspend fun completeJobs(request: CompleteJobsRequest): JobResults =
     transport.carry(Call(JobResults::class.java, "POST", "/v1/jobs/complete")
+      .operationId("completeJobs")
       .body(filled(request))
       .repeatWith("completions.completion.fencing_token"))
 
@@ -581,11 +607,13 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun countJobs(groupBy: kotlin.String? = null, queue: kotlin.String? = null, state: kotlin.String? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, nameContains: kotlin.String? = null, rerunOf: kotlin.String? = null, isRerun: kotlin.Boolean? = null, type: kotlin.String? = null, ): CountJobsResponse =
     transport.carry(Call(CountJobsResponse::class.java, "GET", "/v1/job-counts")
+      .operationId("countJobs")
       .query(given("group_by" to groupBy, "queue" to queue, "state" to state, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, "name_contains" to nameContains, "rerun_of" to rerunOf, "is_rerun" to isRerun, "type" to type, )))
 
   /** Emits all items of [countJobs] as a cold flow that fetches pages on demand. */
   fun countJobsAll(groupBy: kotlin.String? = null, queue: kotlin.String? = null, state: kotlin.String? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, nameContains: kotlin.String? = null, rerunOf: kotlin.String? = null, isRerun: kotlin.Boolean? = null, type: kotlin.String? = null, ): Flow<JobGroup> =
     transport.items(Call(CountJobsResponse::class.java, "GET", "/v1/job-counts")
+      .operationId("countJobs")
       .query(given("group_by" to groupBy, "queue" to queue, "state" to state, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, "name_contains" to nameContains, "rerun_of" to rerunOf, "is_rerun" to isRerun, "type" to type, )), "next_page_token", "page_token") { it.groups }
 
   /**
@@ -637,6 +665,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Enqueue a job, using a request object. */
   suspend fun enqueueJob(request: EnqueueJobRequest): Job =
     transport.carry(Call(Job::class.java, "POST", "/v1/jobs")
+      .operationId("enqueueJob")
       .body(filled(request))
       .repeatWith("unique_key"))
 
@@ -663,6 +692,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Enqueue up to 1,000 jobs atomically, using a request object. */
   suspend fun enqueueJobs(request: EnqueueJobsRequest): EnqueueJobsResponse =
     transport.carry(Call(EnqueueJobsResponse::class.java, "POST", "/v1/jobs/batch")
+      .operationId("enqueueJobs")
       .body(filled(request))
       .repeatWith("jobs.unique_key"))
 
@@ -696,6 +726,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Fail the current attempt, using a request object. */
   suspend fun failJob(jobId: String, request: FailJobRequest): Job =
     transport.carry(Call(Job::class.java, "POST", "/v1/jobs/{job_id}/fail", jobId)
+      .operationId("failJob")
       .body(filled(request))
       .ofHolder())
 
@@ -719,6 +750,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Fail up to 1000 attempts, using a request object. */
   suspend fun failJobs(request: FailJobsRequest): JobResults =
     transport.carry(Call(JobResults::class.java, "POST", "/v1/jobs/fail")
+      .operationId("failJobs")
       .body(filled(request)))
 
   /**
@@ -735,7 +767,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * - `not_found`:
    */
   suspend fun getAttestation(jobId: String, ): ByteArray =
-    transport.carry(Call(ByteArray::class.java, "GET", "/v1/jobs/{job_id}/attestation", jobId))
+    transport.carry(Call(ByteArray::class.java, "GET", "/v1/jobs/{job_id}/attestation", jobId)
+      .operationId("getAttestation"))
 
   /**
    * Get a job.
@@ -754,6 +787,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun getJob(jobId: String, waitSeconds: kotlin.Int? = null, ): Job =
     transport.carry(Call(Job::class.java, "GET", "/v1/jobs/{job_id}", jobId)
+      .operationId("getJob")
       .query(given("wait_seconds" to waitSeconds, ))
       .waits(waitSeconds))
 
@@ -786,6 +820,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Extend the lease of a claim, using a request object. */
   suspend fun heartbeatJob(jobId: String, request: HeartbeatJobRequest): Job =
     transport.carry(Call(Job::class.java, "POST", "/v1/jobs/{job_id}/heartbeat", jobId)
+      .operationId("heartbeatJob")
       .body(filled(request))
       .repeatAlways()
       .ofHolder())
@@ -810,6 +845,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Extend the leases of up to 100 claims, using a request object. */
   suspend fun heartbeatJobs(request: HeartbeatJobsRequest): JobResults =
     transport.carry(Call(JobResults::class.java, "POST", "/v1/jobs/heartbeat")
+      .operationId("heartbeatJobs")
       .body(filled(request))
       .repeatAlways())
 
@@ -830,11 +866,13 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun listDependencies(jobId: String, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): ListJobsResponse =
     transport.carry(Call(ListJobsResponse::class.java, "GET", "/v1/jobs/{job_id}/dependencies", jobId)
+      .operationId("listDependencies")
       .query(given("page_size" to pageSize, "page_token" to pageToken, )))
 
   /** Emits all items of [listDependencies] as a cold flow that fetches pages on demand. */
   fun listDependenciesAll(jobId: String, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): Flow<Job> =
     transport.items(Call(ListJobsResponse::class.java, "GET", "/v1/jobs/{job_id}/dependencies", jobId)
+      .operationId("listDependencies")
       .query(given("page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.jobs }
 
   /**
@@ -854,11 +892,13 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun listDependents(jobId: String, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): ListJobsResponse =
     transport.carry(Call(ListJobsResponse::class.java, "GET", "/v1/jobs/{job_id}/dependents", jobId)
+      .operationId("listDependents")
       .query(given("page_size" to pageSize, "page_token" to pageToken, )))
 
   /** Emits all items of [listDependents] as a cold flow that fetches pages on demand. */
   fun listDependentsAll(jobId: String, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): Flow<Job> =
     transport.items(Call(ListJobsResponse::class.java, "GET", "/v1/jobs/{job_id}/dependents", jobId)
+      .operationId("listDependents")
       .query(given("page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.jobs }
 
   /**
@@ -895,11 +935,13 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun listJobs(queue: kotlin.String? = null, state: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, nameContains: kotlin.String? = null, rerunOf: kotlin.String? = null, isRerun: kotlin.Boolean? = null, type: kotlin.String? = null, ): ListJobsResponse =
     transport.carry(Call(ListJobsResponse::class.java, "GET", "/v1/jobs")
+      .operationId("listJobs")
       .query(given("queue" to queue, "state" to state, "page_size" to pageSize, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, "name_contains" to nameContains, "rerun_of" to rerunOf, "is_rerun" to isRerun, "type" to type, )))
 
   /** Emits all items of [listJobs] as a cold flow that fetches pages on demand. */
   fun listJobsAll(queue: kotlin.String? = null, state: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, nameContains: kotlin.String? = null, rerunOf: kotlin.String? = null, isRerun: kotlin.Boolean? = null, type: kotlin.String? = null, ): Flow<Job> =
     transport.items(Call(ListJobsResponse::class.java, "GET", "/v1/jobs")
+      .operationId("listJobs")
       .query(given("queue" to queue, "state" to state, "page_size" to pageSize, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, "name_contains" to nameContains, "rerun_of" to rerunOf, "is_rerun" to isRerun, "type" to type, )), "next_page_token", "page_token") { it.jobs }
 
   /**
@@ -928,6 +970,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Release a claim without using an attempt, using a request object. */
   suspend fun releaseJob(jobId: String, request: ReleaseJobRequest): Job =
     transport.carry(Call(Job::class.java, "POST", "/v1/jobs/{job_id}/release", jobId)
+      .operationId("releaseJob")
       .body(filled(request))
       .ofHolder())
 
@@ -949,7 +992,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * - `already_exists`:
    */
   suspend fun rerunJob(jobId: String, ): Job =
-    transport.carry(Call(Job::class.java, "POST", "/v1/jobs/{job_id}/rerun", jobId))
+    transport.carry(Call(Job::class.java, "POST", "/v1/jobs/{job_id}/rerun", jobId)
+      .operationId("rerunJob"))
 
   /**
    * Retry a dead or cancelled job.
@@ -969,7 +1013,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * - `already_exists`:
    */
   suspend fun retryJob(jobId: String, ): Job =
-    transport.carry(Call(Job::class.java, "POST", "/v1/jobs/{job_id}/retry", jobId))
+    transport.carry(Call(Job::class.java, "POST", "/v1/jobs/{job_id}/retry", jobId)
+      .operationId("retryJob"))
 
   /**
    * Acquire an exclusive lease on paths.
@@ -999,6 +1044,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Acquire an exclusive lease on paths, using a request object. */
   suspend fun acquireLease(request: AcquireLeaseRequest): Lease =
     transport.carry(Call(Lease::class.java, "POST", "/v1/leases")
+      .operationId("acquireLease")
       .body(filled(request))
       .repeatAlways()
       .waits(request.waitSeconds))
@@ -1019,11 +1065,13 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun listLeases(repo: kotlin.String, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): ListLeasesResponse =
     transport.carry(Call(ListLeasesResponse::class.java, "GET", "/v1/leases")
+      .operationId("listLeases")
       .query(given("repo" to repo, "page_size" to pageSize, "page_token" to pageToken, )))
 
   /** Emits all items of [listLeases] as a cold flow that fetches pages on demand. */
   fun listLeasesAll(repo: kotlin.String, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): Flow<Lease> =
     transport.items(Call(ListLeasesResponse::class.java, "GET", "/v1/leases")
+      .operationId("listLeases")
       .query(given("repo" to repo, "page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.leases }
 
   /**
@@ -1050,6 +1098,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Release a file lease, using a request object. */
   suspend fun releaseLease(leaseId: String, request: ReleaseLeaseRequest): Lease =
     transport.carry(Call(Lease::class.java, "POST", "/v1/leases/{lease_id}/release", leaseId)
+      .operationId("releaseLease")
       .body(filled(request))
       .repeatAlways())
 
@@ -1078,6 +1127,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Renew a file lease, using a request object. */
   suspend fun renewLease(leaseId: String, request: RenewLeaseRequest): Lease =
     transport.carry(Call(Lease::class.java, "POST", "/v1/leases/{lease_id}/renew", leaseId)
+      .operationId("renewLease")
       .body(filled(request))
       .repeatAlways())
 
@@ -1109,6 +1159,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Append to the log of the current attempt, using a request object. */
   suspend fun appendJobLog(jobId: String, request: AppendJobLogRequest): AppendJobLogResponse =
     transport.carry(Call(AppendJobLogResponse::class.java, "POST", "/v1/jobs/{job_id}/log", jobId)
+      .operationId("appendJobLog")
       .body(filled(request))
       .repeatAlways()
       .ofHolder())
@@ -1132,6 +1183,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun getJobLog(jobId: String, attempt: kotlin.Long? = null, offset: kotlin.Long? = null, waitSeconds: kotlin.Int? = null, ): JobLog =
     transport.carry(Call(JobLog::class.java, "GET", "/v1/jobs/{job_id}/log", jobId)
+      .operationId("getJobLog")
       .query(given("attempt" to attempt, "offset" to offset, "wait_seconds" to waitSeconds, ))
       .waits(waitSeconds))
 
@@ -1149,7 +1201,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * - `not_found`:
    */
   suspend fun getQueue(queue: String, ): Queue =
-    transport.carry(Call(Queue::class.java, "GET", "/v1/queues/{queue}", queue))
+    transport.carry(Call(Queue::class.java, "GET", "/v1/queues/{queue}", queue)
+      .operationId("getQueue"))
 
   /**
    * Get the recent throughput, backlog and job duration of queues.
@@ -1166,6 +1219,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun getQueueHistory(queues: kotlin.String, period: kotlin.String? = null, ): QueueHistory =
     transport.carry(Call(QueueHistory::class.java, "GET", "/v1/queue-history")
+      .operationId("getQueueHistory")
       .query(given("queues" to queues, "period" to period, )))
 
   /**
@@ -1183,11 +1237,13 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun listQueues(pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): ListQueuesResponse =
     transport.carry(Call(ListQueuesResponse::class.java, "GET", "/v1/queues")
+      .operationId("listQueues")
       .query(given("page_size" to pageSize, "page_token" to pageToken, )))
 
   /** Emits all items of [listQueues] as a cold flow that fetches pages on demand. */
   fun listQueuesAll(pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): Flow<Queue> =
     transport.items(Call(ListQueuesResponse::class.java, "GET", "/v1/queues")
+      .operationId("listQueues")
       .query(given("page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.queues }
 
   /**
@@ -1234,6 +1290,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Pause, resume or configure a queue, using a request object. */
   suspend fun updateQueue(queue: String, request: UpdateQueueRequest): Queue =
     transport.carry(Call(Queue::class.java, "PATCH", "/v1/queues/{queue}", queue)
+      .operationId("updateQueue")
       .body(filled(request))
       .repeatAlways())
 
@@ -1260,6 +1317,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Find passed jobs with the same inputs, using a request object. */
   suspend fun findReusableResults(request: FindReusableResultsRequest): FindReusableResultsResponse =
     transport.carry(Call(FindReusableResultsResponse::class.java, "POST", "/v1/reusable-results/find")
+      .operationId("findReusableResults")
       .body(filled(request))
       .repeatAlways())
 
@@ -1277,7 +1335,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * - `not_found`:
    */
   suspend fun getSchedule(schedule: String, ): Schedule =
-    transport.carry(Call(Schedule::class.java, "GET", "/v1/schedules/{schedule}", schedule))
+    transport.carry(Call(Schedule::class.java, "GET", "/v1/schedules/{schedule}", schedule)
+      .operationId("getSchedule"))
 
   /**
    * List schedules by name.
@@ -1294,11 +1353,13 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun listSchedules(pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): ListSchedulesResponse =
     transport.carry(Call(ListSchedulesResponse::class.java, "GET", "/v1/schedules")
+      .operationId("listSchedules")
       .query(given("page_size" to pageSize, "page_token" to pageToken, )))
 
   /** Emits all items of [listSchedules] as a cold flow that fetches pages on demand. */
   fun listSchedulesAll(pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): Flow<Schedule> =
     transport.items(Call(ListSchedulesResponse::class.java, "GET", "/v1/schedules")
+      .operationId("listSchedules")
       .query(given("page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.schedules }
 
   /**
@@ -1317,7 +1378,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * - `not_found`:
    */
   suspend fun removeSchedule(schedule: String, ): Schedule =
-    transport.carry(Call(Schedule::class.java, "POST", "/v1/schedules/{schedule}/remove", schedule))
+    transport.carry(Call(Schedule::class.java, "POST", "/v1/schedules/{schedule}/remove", schedule)
+      .operationId("removeSchedule"))
 
   /**
    * Run a schedule now.
@@ -1336,7 +1398,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * - `failed_precondition`:
    */
   suspend fun runSchedule(schedule: String, ): Job =
-    transport.carry(Call(Job::class.java, "POST", "/v1/schedules/{schedule}/run", schedule))
+    transport.carry(Call(Job::class.java, "POST", "/v1/schedules/{schedule}/run", schedule)
+      .operationId("runSchedule"))
 
   /**
    * Create or update a cron schedule.
@@ -1364,6 +1427,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Create or update a cron schedule, using a request object. */
   suspend fun updateSchedule(schedule: String, request: UpdateScheduleRequest): Schedule =
     transport.carry(Call(Schedule::class.java, "PATCH", "/v1/schedules/{schedule}", schedule)
+      .operationId("updateSchedule")
       .body(filled(request))
       .repeatAlways())
 
@@ -1393,6 +1457,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Read a step of a held job, with its children, using a request object. */
   suspend fun findStep(jobId: String, request: FindStepRequest): FindStepResponse =
     transport.carry(Call(FindStepResponse::class.java, "POST", "/v1/jobs/{job_id}/steps/find", jobId)
+      .operationId("findStep")
       .body(filled(request))
       .repeatAlways()
       .ofHolder())
@@ -1414,11 +1479,13 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun listJobSteps(jobId: String, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): ListJobStepsResponse =
     transport.carry(Call(ListJobStepsResponse::class.java, "GET", "/v1/jobs/{job_id}/steps", jobId)
+      .operationId("listJobSteps")
       .query(given("page_size" to pageSize, "page_token" to pageToken, )))
 
   /** Emits all items of [listJobSteps] as a cold flow that fetches pages on demand. */
   fun listJobStepsAll(jobId: String, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): Flow<Step> =
     transport.items(Call(ListJobStepsResponse::class.java, "GET", "/v1/jobs/{job_id}/steps", jobId)
+      .operationId("listJobSteps")
       .query(given("page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.steps }
 
   /**
@@ -1451,6 +1518,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Save a step, enqueue its children and wait for them, using a request object. */
   suspend fun saveStep(jobId: String, request: SaveStepRequest): SaveStepResponse =
     transport.carry(Call(SaveStepResponse::class.java, "POST", "/v1/jobs/{job_id}/steps", jobId)
+      .operationId("saveStep")
       .body(filled(request))
       .repeatAlways()
       .ofHolder())
@@ -1469,7 +1537,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * - `not_found`:
    */
   suspend fun getWebhook(webhook: String, ): Webhook =
-    transport.carry(Call(Webhook::class.java, "GET", "/v1/webhooks/{webhook}", webhook))
+    transport.carry(Call(Webhook::class.java, "GET", "/v1/webhooks/{webhook}", webhook)
+      .operationId("getWebhook"))
 
   /**
    * List webhooks by name.
@@ -1486,11 +1555,13 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun listWebhooks(pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): ListWebhooksResponse =
     transport.carry(Call(ListWebhooksResponse::class.java, "GET", "/v1/webhooks")
+      .operationId("listWebhooks")
       .query(given("page_size" to pageSize, "page_token" to pageToken, )))
 
   /** Emits all items of [listWebhooks] as a cold flow that fetches pages on demand. */
   fun listWebhooksAll(pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): Flow<Webhook> =
     transport.items(Call(ListWebhooksResponse::class.java, "GET", "/v1/webhooks")
+      .operationId("listWebhooks")
       .query(given("page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.webhooks }
 
   /**
@@ -1509,7 +1580,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * - `not_found`:
    */
   suspend fun removeWebhook(webhook: String, ): Webhook =
-    transport.carry(Call(Webhook::class.java, "POST", "/v1/webhooks/{webhook}/remove", webhook))
+    transport.carry(Call(Webhook::class.java, "POST", "/v1/webhooks/{webhook}/remove", webhook)
+      .operationId("removeWebhook"))
 
   /**
    * Create or update a webhook.
@@ -1537,6 +1609,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /** Create or update a webhook, using a request object. */
   suspend fun updateWebhook(webhook: String, request: UpdateWebhookRequest): Webhook =
     transport.carry(Call(Webhook::class.java, "PATCH", "/v1/webhooks/{webhook}", webhook)
+      .operationId("updateWebhook")
       .body(filled(request))
       .repeatAlways())
 
@@ -1556,348 +1629,12 @@ open class Operations internal constructor(internal val transport: Transport) {
    */
   suspend fun listWorkers(queue: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): ListWorkersResponse =
     transport.carry(Call(ListWorkersResponse::class.java, "GET", "/v1/workers")
+      .operationId("listWorkers")
       .query(given("queue" to queue, "page_size" to pageSize, "page_token" to pageToken, )))
 
   /** Emits all items of [listWorkers] as a cold flow that fetches pages on demand. */
   fun listWorkersAll(queue: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, ): Flow<WorkerInfo> =
     transport.items(Call(ListWorkersResponse::class.java, "GET", "/v1/workers")
+      .operationId("listWorkers")
       .query(given("queue" to queue, "page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.workers }
-
-  /** [enqueueJob] with the parameters of release 1.8.0. */
-  suspend fun enqueueJob(
-    queue: kotlin.String,
-    payload: Map<String, Any?>? = null,
-    priority: kotlin.Int? = null,
-    runAt: java.time.OffsetDateTime? = null,
-    maxAttempts: kotlin.Long? = null,
-    uniqueKey: kotlin.String? = null,
-    subjectDigest: kotlin.String? = null,
-    concurrencyKey: kotlin.String? = null,
-    traceparent: kotlin.String? = null,
-    labels: kotlin.collections.List<kotlin.String>? = null,
-    retryDelaySeconds: kotlin.Int? = null,
-    retryDelayMaxSeconds: kotlin.Int? = null,
-    nonRetryableReasons: kotlin.String? = null,
-    name: kotlin.String? = null,
-    after: kotlin.collections.List<kotlin.String>? = null,
-    onDependencyFailure: DependencyFailure? = null,
-    retryJitterPercent: kotlin.Int? = null,
-  ): Job =
-    enqueueJob(
-      queue,
-      payload,
-      priority,
-      runAt,
-      maxAttempts,
-      uniqueKey,
-      subjectDigest,
-      concurrencyKey,
-      traceparent,
-      labels,
-      retryDelaySeconds,
-      retryDelayMaxSeconds,
-      nonRetryableReasons,
-      name,
-      after,
-      onDependencyFailure,
-      retryJitterPercent,
-      timeoutSeconds = null,
-    )
-
-  /** [releaseJob] with the parameters of release 1.8.0. */
-  suspend fun releaseJob(
-    jobId: String,
-    worker: kotlin.String,
-    fencingToken: kotlin.Long? = null,
-  ): Job =
-    releaseJob(
-      jobId,
-      worker,
-      fencingToken,
-      delaySeconds = null,
-    )
-
-  /** [updateQueue] with the parameters of release 1.8.0. */
-  suspend fun updateQueue(
-    queue: String,
-    paused: kotlin.Boolean? = null,
-    requireFencing: kotlin.Boolean? = null,
-    attestation: AttestationPolicy? = null,
-    retainSucceededSeconds: kotlin.Int? = null,
-    retainDeadSeconds: kotlin.Int? = null,
-    retainCancelledSeconds: kotlin.Int? = null,
-    retainAttestationsSeconds: kotlin.Int? = null,
-    concurrencyLimit: kotlin.Int? = null,
-    concurrencyLimitPerKey: kotlin.Int? = null,
-    rateLimit: kotlin.Int? = null,
-    rateLimitPeriodSeconds: kotlin.Int? = null,
-    retryDelaySeconds: kotlin.Int? = null,
-    retryDelayMaxSeconds: kotlin.Int? = null,
-    nonRetryableReasons: kotlin.String? = null,
-    maxAttempts: kotlin.Long? = null,
-    deadLetterQueue: kotlin.String? = null,
-    retryJitterPercent: kotlin.Int? = null,
-  ): Queue =
-    updateQueue(
-      queue,
-      paused,
-      requireFencing,
-      attestation,
-      retainSucceededSeconds,
-      retainDeadSeconds,
-      retainCancelledSeconds,
-      retainAttestationsSeconds,
-      concurrencyLimit,
-      concurrencyLimitPerKey,
-      rateLimit,
-      rateLimitPeriodSeconds,
-      retryDelaySeconds,
-      retryDelayMaxSeconds,
-      nonRetryableReasons,
-      maxAttempts,
-      deadLetterQueue,
-      retryJitterPercent,
-      timeoutSeconds = null,
-      keepKeyAfterCancel = null,
-    )
-
-  /** [updateQueue] with the parameters of release 1.9.0. */
-  suspend fun updateQueue(
-    queue: String,
-    paused: kotlin.Boolean? = null,
-    requireFencing: kotlin.Boolean? = null,
-    attestation: AttestationPolicy? = null,
-    retainSucceededSeconds: kotlin.Int? = null,
-    retainDeadSeconds: kotlin.Int? = null,
-    retainCancelledSeconds: kotlin.Int? = null,
-    retainAttestationsSeconds: kotlin.Int? = null,
-    concurrencyLimit: kotlin.Int? = null,
-    concurrencyLimitPerKey: kotlin.Int? = null,
-    rateLimit: kotlin.Int? = null,
-    rateLimitPeriodSeconds: kotlin.Int? = null,
-    retryDelaySeconds: kotlin.Int? = null,
-    retryDelayMaxSeconds: kotlin.Int? = null,
-    nonRetryableReasons: kotlin.String? = null,
-    maxAttempts: kotlin.Long? = null,
-    deadLetterQueue: kotlin.String? = null,
-    retryJitterPercent: kotlin.Int? = null,
-    timeoutSeconds: kotlin.Int? = null,
-    keepKeyAfterCancel: kotlin.Boolean? = null,
-  ): Queue =
-    updateQueue(
-      queue,
-      paused,
-      requireFencing,
-      attestation,
-      retainSucceededSeconds,
-      retainDeadSeconds,
-      retainCancelledSeconds,
-      retainAttestationsSeconds,
-      concurrencyLimit,
-      concurrencyLimitPerKey,
-      rateLimit,
-      rateLimitPeriodSeconds,
-      retryDelaySeconds,
-      retryDelayMaxSeconds,
-      nonRetryableReasons,
-      maxAttempts,
-      deadLetterQueue,
-      retryJitterPercent,
-      timeoutSeconds,
-      keepKeyAfterCancel,
-      fair = null,
-    )
-
-  /** [enqueueJob] with the parameters of release 1.9.0. */
-  suspend fun enqueueJob(
-    queue: kotlin.String,
-    payload: Map<String, Any?>? = null,
-    priority: kotlin.Int? = null,
-    runAt: java.time.OffsetDateTime? = null,
-    maxAttempts: kotlin.Long? = null,
-    uniqueKey: kotlin.String? = null,
-    subjectDigest: kotlin.String? = null,
-    concurrencyKey: kotlin.String? = null,
-    traceparent: kotlin.String? = null,
-    labels: kotlin.collections.List<kotlin.String>? = null,
-    retryDelaySeconds: kotlin.Int? = null,
-    retryDelayMaxSeconds: kotlin.Int? = null,
-    nonRetryableReasons: kotlin.String? = null,
-    name: kotlin.String? = null,
-    after: kotlin.collections.List<kotlin.String>? = null,
-    onDependencyFailure: DependencyFailure? = null,
-    retryJitterPercent: kotlin.Int? = null,
-    timeoutSeconds: kotlin.Int? = null,
-    subject: kotlin.String? = null,
-  ): Job =
-    enqueueJob(
-      queue,
-      payload,
-      priority,
-      runAt,
-      maxAttempts,
-      uniqueKey,
-      subjectDigest,
-      concurrencyKey,
-      traceparent,
-      labels,
-      retryDelaySeconds,
-      retryDelayMaxSeconds,
-      nonRetryableReasons,
-      name,
-      after,
-      onDependencyFailure,
-      retryJitterPercent,
-      timeoutSeconds,
-      subject,
-      requestId = null,
-    )
-
-  /** [listJobs] with the parameters of release 1.9.0. */
-  suspend fun listJobs(
-    queue: kotlin.String? = null,
-    state: kotlin.String? = null,
-    pageSize: kotlin.Int? = null,
-    pageToken: kotlin.String? = null,
-    labels: kotlin.String? = null,
-    worker: kotlin.String? = null,
-    outcome: kotlin.String? = null,
-    errorReason: kotlin.String? = null,
-    text: kotlin.String? = null,
-    createdAfter: java.time.OffsetDateTime? = null,
-    createdBefore: java.time.OffsetDateTime? = null,
-  ): ListJobsResponse =
-    listJobs(
-      queue,
-      state,
-      pageSize,
-      pageToken,
-      labels,
-      worker,
-      outcome,
-      errorReason,
-      text,
-      createdAfter,
-      createdBefore,
-      name = null,
-    )
-
-  /** [listJobsAll] with the parameters of release 1.9.0. */
-  fun listJobsAll(
-    queue: kotlin.String? = null,
-    state: kotlin.String? = null,
-    pageSize: kotlin.Int? = null,
-    pageToken: kotlin.String? = null,
-    labels: kotlin.String? = null,
-    worker: kotlin.String? = null,
-    outcome: kotlin.String? = null,
-    errorReason: kotlin.String? = null,
-    text: kotlin.String? = null,
-    createdAfter: java.time.OffsetDateTime? = null,
-    createdBefore: java.time.OffsetDateTime? = null,
-  ): Flow<Job> =
-    listJobsAll(
-      queue,
-      state,
-      pageSize,
-      pageToken,
-      labels,
-      worker,
-      outcome,
-      errorReason,
-      text,
-      createdAfter,
-      createdBefore,
-      name = null,
-    )
-
-  /** [countJobs] with the parameters of release 1.9.0. */
-  suspend fun countJobs(
-    groupBy: kotlin.String? = null,
-    queue: kotlin.String? = null,
-    state: kotlin.String? = null,
-    pageToken: kotlin.String? = null,
-    labels: kotlin.String? = null,
-    worker: kotlin.String? = null,
-    outcome: kotlin.String? = null,
-    errorReason: kotlin.String? = null,
-    text: kotlin.String? = null,
-    createdAfter: java.time.OffsetDateTime? = null,
-    createdBefore: java.time.OffsetDateTime? = null,
-  ): CountJobsResponse =
-    countJobs(
-      groupBy,
-      queue,
-      state,
-      pageToken,
-      labels,
-      worker,
-      outcome,
-      errorReason,
-      text,
-      createdAfter,
-      createdBefore,
-      name = null,
-    )
-
-  /** [countJobsAll] with the parameters of release 1.9.0. */
-  fun countJobsAll(
-    groupBy: kotlin.String? = null,
-    queue: kotlin.String? = null,
-    state: kotlin.String? = null,
-    pageToken: kotlin.String? = null,
-    labels: kotlin.String? = null,
-    worker: kotlin.String? = null,
-    outcome: kotlin.String? = null,
-    errorReason: kotlin.String? = null,
-    text: kotlin.String? = null,
-    createdAfter: java.time.OffsetDateTime? = null,
-    createdBefore: java.time.OffsetDateTime? = null,
-  ): Flow<JobGroup> =
-    countJobsAll(
-      groupBy,
-      queue,
-      state,
-      pageToken,
-      labels,
-      worker,
-      outcome,
-      errorReason,
-      text,
-      createdAfter,
-      createdBefore,
-      name = null,
-    )
-  /** [changeJobs] with the parameters of release 1.9.0. */
-  suspend fun changeJobs(
-    change: JobChangeKind,
-    queue: kotlin.String? = null,
-    labels: kotlin.collections.List<kotlin.String>? = null,
-    worker: kotlin.String? = null,
-    errorReason: kotlin.String? = null,
-    text: kotlin.String? = null,
-    createdAfter: java.time.OffsetDateTime? = null,
-    createdBefore: java.time.OffsetDateTime? = null,
-    priority: kotlin.Int? = null,
-    runAt: java.time.OffsetDateTime? = null,
-    dryRun: kotlin.Boolean? = null,
-    requestId: kotlin.String? = null,
-    state: kotlin.String? = null,
-  ): JobChange =
-    changeJobs(
-      change,
-      queue,
-      labels,
-      worker,
-      errorReason,
-      text,
-      createdAfter,
-      createdBefore,
-      priority,
-      runAt,
-      dryRun,
-      requestId,
-      state,
-      type = null,
-    )
 }

@@ -52,7 +52,7 @@ sealed interface Outcome {
   companion object {
     /**
      * Releases the claim and requeues the job after [delay], which is 0 to 30 days and rounded up to whole seconds. The attempt does not count
-     * against `max_attempts`, and the listener receives [WorkerListener.released]. A server before 1.9.0 ignores the delay.
+     * against `max_attempts`, and the listener receives [WorkerListener.released].
      *
      * The result is a [Retry] with the reserved reason `agwp:postponed`, because another subclass would break every exhaustive `when`.
      */

@@ -1,9 +1,12 @@
 package dev.agwp.kotlin
 
+import com.fasterxml.jackson.core.JsonProcessingException
+import com.fasterxml.jackson.module.kotlin.readValue
 import dev.agwp.kotlin.infrastructure.Serializer
 import dev.agwp.kotlin.models.EnqueueJobRequest
 import dev.agwp.kotlin.models.FieldError
 import dev.agwp.kotlin.models.Job
+import dev.agwp.kotlin.models.Problem
 import dev.agwp.sdk.Call
 import dev.agwp.sdk.internal.ApiException
 import kotlinx.coroutines.Dispatchers
@@ -47,7 +50,7 @@ internal suspend fun <T> onAThread(call: () -> T): T =
 /** The parameters of a query that are not null. */
 internal fun given(vararg parameters: Pair<String, Any?>): Map<String, Any?> = parameters.filter { it.second != null }.toMap()
 
-/** The messages were released with values that are not null, though JSON has such, and they send and read them. */
+/** The generated messages declare non-null map values, but they send and read JSON nulls. */
 @Suppress("UNCHECKED_CAST")
 internal fun Map<String, Any?>.withItsNulls() = this as Map<String, Any>
 
@@ -76,3 +79,11 @@ internal fun dev.agwp.sdk.AgwpException.inKotlin(): AgwpException {
     else -> AgwpException(refusal, cause)
   }
 }
+
+private fun problemIn(body: String): Problem? =
+  try {
+    Serializer.jacksonObjectMapper.readValue<Problem?>(body)
+  } catch (noProblem: JsonProcessingException) {
+    // A proxy sent the response.
+    null
+  }

@@ -41,7 +41,7 @@ import kotlinx.coroutines.withContext
  * @param leaseSeconds how long a claim is held without a heartbeat, 1..86400; one is sent at each third of it
  * @param waitSeconds how long the server holds a claim open while there is no job, 0..60
  * @param grace how long [shutdown] lets handlers run before it cancels them, 0 or more
- * @param requireFencing works only on servers that say they check fencing tokens, which they do from release 1.2.0 on
+ * @param requireFencing throws [UnfencedServerException] unless the server reports that it checks fencing tokens
  * @param listener who hears what the worker does
  * @param prefetch how many claimed jobs may wait for a free slot, 0..1000; their timeouts run meanwhile, and [shutdown] releases them
  * @param maxPendingReports how many outcomes may await the server's acknowledgement while their slots run other jobs, 0..1000

@@ -105,6 +105,20 @@ class AgwpClientTest {
   }
 
   @Test
+  fun old_server_is_rejected_except_for_core_calls() = inTime {
+    val notFound = Answer(404, """{"code": "not_found"}""", requestId = "r1")
+    Stub(notFound, notFound, Answer(200, """{"version": "1.9.0"}""")).use { stub ->
+      val caller = AgwpClient(stub.url)
+
+      assertThrows<LostClaimException> { caller.releaseJob("j1", "w") }
+      val error = assertThrows<AgwpException> { caller.releaseJob("j1", "w", delaySeconds = 5) }
+
+      assertEquals(listOf(501, "unimplemented", "server_too_old"), listOf(error.status, error.code, error.reason))
+      assertEquals("releaseJob needs AGWP server 1.10.0 or later, but the server is 1.9.0. Upgrade the server.", error.message)
+    }
+  }
+
+  @Test
   fun an_address_without_a_scheme_is_told_what_it_lacks() {
     assertEquals(
       "the server must be an http or https URL such as http://127.0.0.1:8080, got 127.0.0.1:80",

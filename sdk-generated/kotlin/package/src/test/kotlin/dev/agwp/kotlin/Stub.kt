@@ -17,7 +17,7 @@ internal fun inTime(test: suspend CoroutineScope.() -> Unit) = runBlocking { wit
 
 /** For what no server sends when it is asked to: gives these answers, one after the other, and keeps what came. */
 internal class Stub(vararg answers: Answer) : AutoCloseable {
-  class Answer(val status: Int, val body: String = "", val retryAfterSeconds: Long? = null, val location: String? = null)
+  class Answer(val status: Int, val body: String = "", val retryAfterSeconds: Long? = null, val requestId: String? = null)
 
   class Seen(val address: String, val authorization: String?, val body: String)
 
@@ -30,7 +30,7 @@ internal class Stub(vararg answers: Answer) : AutoCloseable {
       val answer = answers[minOf(seen.size, answers.lastIndex)]
       seen += Seen(call.requestURI.toString(), call.requestHeaders.getFirst("Authorization"), call.requestBody.readBytes().decodeToString())
       answer.retryAfterSeconds?.let { call.responseHeaders["Retry-After"] = "$it" }
-      answer.location?.let { call.responseHeaders["Location"] = it }
+      answer.requestId?.let { call.responseHeaders["X-Request-Id"] = it }
       call.sendResponseHeaders(answer.status, 0)
       call.responseBody.use { it.write(answer.body.toByteArray()) }
     }

@@ -38,7 +38,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param waitSeconds Seconds to wait for conflicting leases to end, 0 to 60. Defaults to 0, which does not wait.
  * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. A retry by the same holder returns the same lease while it is held. Use a new ID for each new lease.
  */
-data class AcquireLeaseRequest(
+
+
+data class AcquireLeaseRequest (
+
     /* The repository that contains the paths, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. The first lease creates the repository.  */
     @param:JsonProperty("repo")
     @get:JsonProperty("repo")
@@ -70,14 +73,6 @@ data class AcquireLeaseRequest(
     val requestId: kotlin.String? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        repo: kotlin.String,
-        paths: kotlin.collections.List<kotlin.String>,
-        holder: kotlin.String,
-        ttlSeconds: kotlin.Int? = null,
-        waitSeconds: kotlin.Int? = null,
-    ) : this(repo, paths, holder, ttlSeconds, waitSeconds, null)
+
+
 }

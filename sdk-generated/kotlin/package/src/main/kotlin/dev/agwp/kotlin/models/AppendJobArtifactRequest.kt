@@ -28,6 +28,7 @@ package dev.agwp.kotlin.models
 import dev.agwp.kotlin.models.ArtifactKind
 
 import com.fasterxml.jackson.annotation.JsonProperty
+import com.fasterxml.jackson.annotation.JsonValue
 
 /**
  * A chunk of a file from the job's holder.
@@ -41,7 +42,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param kind Either `file`, or `junit` for a JUnit XML report. Any chunk of the file can set this. Defaults to file.
  * @param digest The SHA-256 of the whole file, as `sha256:` followed by 64 lower-case hex digits. Send it with the last chunk only.
  */
-data class AppendJobArtifactRequest(
+
+
+data class AppendJobArtifactRequest (
+
     /* The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.  */
     @param:JsonProperty("worker")
     @get:JsonProperty("worker")
@@ -83,16 +87,6 @@ data class AppendJobArtifactRequest(
     val digest: kotlin.String? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        worker: kotlin.String,
-        fencingToken: kotlin.Long,
-        name: kotlin.String,
-        offset: kotlin.Long,
-        `data`: kotlin.ByteArray? = null,
-        executable: kotlin.Boolean? = null,
-        kind: ArtifactKind? = null,
-    ) : this(worker, fencingToken, name, offset, `data`, executable, kind, null)
+
+
 }

@@ -33,10 +33,16 @@ import com.fasterxml.jackson.annotation.JsonProperty
  *
  * @param propertySize How many bytes the file has so far. This is the next `offset`.
  */
-data class AppendJobArtifactResponse(
+
+
+data class AppendJobArtifactResponse (
+
     /* How many bytes the file has so far. This is the next `offset`. */
     @param:JsonProperty("size")
     @get:JsonProperty("size")
     val propertySize: kotlin.Long
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+
+
+}

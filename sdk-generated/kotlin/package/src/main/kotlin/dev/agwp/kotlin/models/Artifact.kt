@@ -39,7 +39,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param kind Either `file`, or `junit` for a JUnit XML report. Later releases may add values.
  * @param jobName The `name` of that job. Absent if it has none.
  */
-data class Artifact(
+
+
+data class Artifact (
+
     /* The ID of the job that produced the file. */
     @param:JsonProperty("job_id")
     @get:JsonProperty("job_id")
@@ -76,15 +79,6 @@ data class Artifact(
     val jobName: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        jobId: kotlin.String,
-        name: kotlin.String,
-        propertySize: kotlin.Long,
-        digest: kotlin.String,
-        executable: kotlin.Boolean,
-        kind: kotlin.String,
-    ) : this(jobId, name, propertySize, digest, executable, kind, null)
+
+
 }

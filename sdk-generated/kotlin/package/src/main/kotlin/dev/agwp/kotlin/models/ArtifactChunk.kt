@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param propertySize How many bytes the whole file has.
  * @param `data` The bytes from the requested offset. Base64-encoded in JSON. Absent at the end of the file.
  */
-data class ArtifactChunk(
+
+
+data class ArtifactChunk (
+
     /* How many bytes precede the next part. Pass this value as `offset` until it equals `size`. */
     @param:JsonProperty("next_offset")
     @get:JsonProperty("next_offset")
@@ -52,11 +55,6 @@ data class ArtifactChunk(
     val `data`: kotlin.ByteArray? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        nextOffset: kotlin.Long,
-        propertySize: kotlin.Long,
-    ) : this(nextOffset, propertySize, null)
+
+
 }

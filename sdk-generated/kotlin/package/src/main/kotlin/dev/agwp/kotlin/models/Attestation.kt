@@ -34,7 +34,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param mediaType The media type of the body, 3 to 128 characters: `application/vnd.in-toto+json` for an in-toto Statement, `application/vnd.dsse.envelope.v1+json` for a signed Statement, or any other `type/subtype` without parameters. The server also parses `application/vnd.in-toto.PREDICATE+dsse` as a DSSE envelope, and `application/vnd.dev.sigstore.bundle+json` and `application/vnd.dev.sigstore.bundle.v0.3+json` as a Sigstore bundle. Other types are not parsed.
  * @param body The attestation content, 1 byte to 1 MiB. Base64-encoded in JSON.
  */
-data class Attestation(
+
+
+data class Attestation (
+
     /* The media type of the body, 3 to 128 characters: `application/vnd.in-toto+json` for an in-toto Statement, `application/vnd.dsse.envelope.v1+json` for a signed Statement, or any other `type/subtype` without parameters. The server also parses `application/vnd.in-toto.PREDICATE+dsse` as a DSSE envelope, and `application/vnd.dev.sigstore.bundle+json` and `application/vnd.dev.sigstore.bundle.v0.3+json` as a Sigstore bundle. Other types are not parsed.  */
     @param:JsonProperty("media_type")
     @get:JsonProperty("media_type")
@@ -45,4 +48,7 @@ data class Attestation(
     @get:JsonProperty("body")
     val body: kotlin.ByteArray
 
-)
+) {
+
+
+}

@@ -37,7 +37,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param completions How many completions had this defect. A retried completion counts once, and rejected completions are not counted.
  * @param lastAt The time of the most recent occurrence, by the database clock.
  */
-data class AttestationFaults(
+
+
+data class AttestationFaults (
+
     /* The principal of the caller. */
     @param:JsonProperty("principal")
     @get:JsonProperty("principal")
@@ -63,4 +66,7 @@ data class AttestationFaults(
     @get:JsonProperty("last_at")
     val lastAt: java.time.OffsetDateTime
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+
+
+}

@@ -52,7 +52,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param detail Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For `job_completed`, the attestation's defects as AttestationFaults kinds, for example `attestation_faults=other_job,other_subject`. For `job_enqueued`, the job's `subject`, as `subject=gitCommit:<hex>`. For `job_step_saved`, the step, as `step=export revision=0 children=3`.
  * @param requestId The `X-Request-Id` of the request that made the change. Absent if no request caused the change.
  */
-data class AuditEvent(
+
+
+data class AuditEvent (
+
     /* The position of the event in the log, 1 to 9007199254740991, with no gaps. */
     @param:JsonProperty("seq")
     @get:JsonProperty("seq")
@@ -154,28 +157,6 @@ data class AuditEvent(
     val requestId: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        seq: kotlin.Long,
-        preimage: kotlin.ByteArray,
-        leafHash: kotlin.String,
-        chainHash: kotlin.String,
-        kind: kotlin.String? = null,
-        at: java.time.OffsetDateTime? = null,
-        principal: kotlin.String? = null,
-        worker: kotlin.String? = null,
-        queue: kotlin.String? = null,
-        jobId: kotlin.String? = null,
-        attempts: kotlin.Long? = null,
-        outcome: kotlin.String? = null,
-        reason: kotlin.String? = null,
-        subjectDigest: kotlin.String? = null,
-        payloadDigest: kotlin.String? = null,
-        resultDigest: kotlin.String? = null,
-        attestationDigest: kotlin.String? = null,
-        subject: kotlin.String? = null,
-        detail: kotlin.String? = null,
-    ) : this(seq, preimage, leafHash, chainHash, kind, at, principal, worker, queue, jobId, attempts, outcome, reason, subjectDigest, payloadDigest, resultDigest, attestationDigest, subject, detail, null)
+
+
 }

@@ -37,7 +37,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param unsealedAgeSeconds The age of the oldest unsealed event in seconds. Absent if every event is sealed.
  * @param checkpoint The head as a C2SP checkpoint, a note signed with Ed25519. Its lines are the origin, `seq`, the base64 hash, a blank line and the signature. Absent if the server has no signing key.
  */
-data class AuditHead(
+
+
+data class AuditHead (
+
     /* The `seq` of the last sealed event, which equals the number of sealed events, 0 to 9007199254740991. */
     @param:JsonProperty("seq")
     @get:JsonProperty("seq")
@@ -64,13 +67,6 @@ data class AuditHead(
     val checkpoint: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        seq: kotlin.Long,
-        chainHash: kotlin.String,
-        sealedAt: java.time.OffsetDateTime? = null,
-        unsealedAgeSeconds: kotlin.Long? = null,
-    ) : this(seq, chainHash, sealedAt, unsealedAgeSeconds, null)
+
+
 }

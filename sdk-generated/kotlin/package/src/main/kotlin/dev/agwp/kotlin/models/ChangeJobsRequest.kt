@@ -28,6 +28,7 @@ package dev.agwp.kotlin.models
 import dev.agwp.kotlin.models.JobChangeKind
 
 import com.fasterxml.jackson.annotation.JsonProperty
+import com.fasterxml.jackson.annotation.JsonValue
 
 /**
  * A bulk action and its filters. At least one filter is required, and a job must match all filters.
@@ -47,7 +48,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param state Only jobs in this state, 1 to 16 characters. Must be a state that `change` applies to, such as `dead` for `retry`.
  * @param type Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
  */
-data class ChangeJobsRequest(
+
+
+data class ChangeJobsRequest (
+
     /* The action. `cancel` cancels queued and claimed jobs. `retry` requeues dead and cancelled jobs. `release` requeues claimed jobs without using an attempt. `move` sets the `priority` and `run_at` of queued jobs.  */
     @param:JsonProperty("change")
     @get:JsonProperty("change")
@@ -119,22 +123,6 @@ data class ChangeJobsRequest(
     val type: kotlin.String? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        change: JobChangeKind,
-        queue: kotlin.String? = null,
-        labels: kotlin.collections.List<kotlin.String>? = null,
-        worker: kotlin.String? = null,
-        errorReason: kotlin.String? = null,
-        text: kotlin.String? = null,
-        createdAfter: java.time.OffsetDateTime? = null,
-        createdBefore: java.time.OffsetDateTime? = null,
-        priority: kotlin.Int? = null,
-        runAt: java.time.OffsetDateTime? = null,
-        dryRun: kotlin.Boolean? = null,
-        requestId: kotlin.String? = null,
-        state: kotlin.String? = null,
-    ) : this(change, queue, labels, worker, errorReason, text, createdAfter, createdBefore, priority, runAt, dryRun, requestId, state, null)
+
+
 }

@@ -38,7 +38,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param maxJobs The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.
  * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. A retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
  */
-data class ClaimJobRequest(
+
+
+data class ClaimJobRequest (
+
     /* The queues to claim from: 1 to 32 names, each 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Their order does not matter.  */
     @param:JsonProperty("queues")
     @get:JsonProperty("queues")
@@ -70,14 +73,6 @@ data class ClaimJobRequest(
     val requestId: kotlin.String? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        queues: kotlin.collections.List<kotlin.String>,
-        worker: kotlin.String,
-        leaseSeconds: kotlin.Int? = null,
-        waitSeconds: kotlin.Int? = null,
-        maxJobs: kotlin.Int? = null,
-    ) : this(queues, worker, leaseSeconds, waitSeconds, maxJobs, null)
+
+
 }

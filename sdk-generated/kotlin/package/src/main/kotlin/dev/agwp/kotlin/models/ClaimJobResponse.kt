@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param jobs The claimed jobs in claim order, at most `max_jobs`; empty when nothing was claimable.
  * @param fencingEnforced True if the server checks every `fencing_token` that it receives. A server that omits this field may ignore the token.
  */
-data class ClaimJobResponse(
+
+
+data class ClaimJobResponse (
+
     /* The claimed jobs in claim order, at most `max_jobs`; empty when nothing was claimable. */
     @param:JsonProperty("jobs")
     @get:JsonProperty("jobs")
@@ -47,10 +50,6 @@ data class ClaimJobResponse(
     val fencingEnforced: kotlin.Boolean? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        jobs: kotlin.collections.List<Job>,
-    ) : this(jobs, null)
+
+
 }

@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param leaseSeconds The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60.
  * @param requestId An idempotency key for recovering the claimed job if the response is lost, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. While the job is held, a retried completion returns it again. So does claimJob with the same worker and ID, which is how to recover from a lost failJob response. A retry with no ID or a different ID claims nothing. Use a new ID for each new claim, even within a batch, because entries with the same ID receive the same job.
  */
-data class ClaimNext(
+
+
+data class ClaimNext (
+
     /* The queues to claim from: 1 to 32 names, each 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Their order does not matter.  */
     @param:JsonProperty("queues")
     @get:JsonProperty("queues")
@@ -52,11 +55,6 @@ data class ClaimNext(
     val requestId: kotlin.String? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        queues: kotlin.collections.List<kotlin.String>,
-        leaseSeconds: kotlin.Int? = null,
-    ) : this(queues, leaseSeconds, null)
+
+
 }

@@ -30,6 +30,7 @@ import dev.agwp.kotlin.models.ClaimNext
 import dev.agwp.kotlin.models.JobOutcome
 
 import com.fasterxml.jackson.annotation.JsonProperty
+import com.fasterxml.jackson.annotation.JsonValue
 
 /**
  * The outcome reported by the job's holder.
@@ -43,7 +44,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `failed_precondition` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
  * @param claimNext If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If `next_job` is absent, call claimJob.
  */
-data class CompleteJobRequest(
+
+
+data class CompleteJobRequest (
+
     /* The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. */
     @param:JsonProperty("worker")
     @get:JsonProperty("worker")
@@ -85,16 +89,6 @@ data class CompleteJobRequest(
     val claimNext: ClaimNext? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        worker: kotlin.String,
-        outcome: JobOutcome,
-        summary: kotlin.String? = null,
-        result: kotlin.collections.Map<kotlin.String, kotlin.Any>? = null,
-        attestation: Attestation? = null,
-        logUrl: kotlin.String? = null,
-        fencingToken: kotlin.Long? = null,
-    ) : this(worker, outcome, summary, result, attestation, logUrl, fencingToken, null)
+
+
 }

@@ -34,10 +34,16 @@ import com.fasterxml.jackson.annotation.JsonProperty
  *
  * @param completions The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
  */
-data class CompleteJobsRequest(
+
+
+data class CompleteJobsRequest (
+
     /* The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`. */
     @param:JsonProperty("completions")
     @get:JsonProperty("completions")
     val completions: kotlin.collections.List<JobCompletion>
 
-)
+) {
+
+
+}

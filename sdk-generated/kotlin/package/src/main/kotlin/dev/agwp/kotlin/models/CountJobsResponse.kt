@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param groups The groups, largest first. The same group can appear on several pages.
  * @param nextPageToken Pass this value as `page_token` to count older jobs. Absent on the last page.
  */
-data class CountJobsResponse(
+
+
+data class CountJobsResponse (
+
     /* The groups, largest first. The same group can appear on several pages. */
     @param:JsonProperty("groups")
     @get:JsonProperty("groups")
@@ -47,10 +50,6 @@ data class CountJobsResponse(
     val nextPageToken: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        groups: kotlin.collections.List<JobGroup>,
-    ) : this(groups, null)
+
+
 }

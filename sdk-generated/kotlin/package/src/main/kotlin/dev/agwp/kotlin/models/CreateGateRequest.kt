@@ -41,7 +41,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param author The author of the commit, 1 to 1024 characters.
  * @param requireStatements Whether every check needs a matching statement. A `run` check always does. Defaults to false.
  */
-data class CreateGateRequest(
+
+
+data class CreateGateRequest (
+
     /* The ID of the gate, chosen by the client: 32 lower-case hex digits.  */
     @param:JsonProperty("gate_id")
     @get:JsonProperty("gate_id")
@@ -83,16 +86,6 @@ data class CreateGateRequest(
     val requireStatements: kotlin.Boolean? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        gateId: kotlin.String,
-        commit: kotlin.String,
-        checks: kotlin.collections.List<GateCheckDefinition>,
-        repository: kotlin.String? = null,
-        branch: kotlin.String? = null,
-        subjectLine: kotlin.String? = null,
-        author: kotlin.String? = null,
-    ) : this(gateId, commit, checks, repository, branch, subjectLine, author, null)
+
+
 }

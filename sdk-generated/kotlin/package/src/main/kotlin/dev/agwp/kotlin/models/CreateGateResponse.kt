@@ -33,10 +33,16 @@ import com.fasterxml.jackson.annotation.JsonProperty
  *
  * @param gateId The ID of the gate.
  */
-data class CreateGateResponse(
+
+
+data class CreateGateResponse (
+
     /* The ID of the gate. */
     @param:JsonProperty("gate_id")
     @get:JsonProperty("gate_id")
     val gateId: kotlin.String
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+
+
+}

@@ -29,6 +29,7 @@ import dev.agwp.kotlin.models.DependencyFailure
 import dev.agwp.kotlin.models.SequenceMode
 
 import com.fasterxml.jackson.annotation.JsonProperty
+import com.fasterxml.jackson.annotation.JsonValue
 
 /**
  * A job to enqueue.
@@ -61,7 +62,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param delaySeconds How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot be combined with it.
  * @param type The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
  */
-data class EnqueueJobRequest(
+
+
+data class EnqueueJobRequest (
+
     /* The destination queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. */
     @param:JsonProperty("queue")
     @get:JsonProperty("queue")
@@ -198,35 +202,6 @@ data class EnqueueJobRequest(
     val type: kotlin.String? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        queue: kotlin.String,
-        payload: kotlin.collections.Map<kotlin.String, kotlin.Any>? = null,
-        priority: kotlin.Int? = null,
-        runAt: java.time.OffsetDateTime? = null,
-        maxAttempts: kotlin.Long? = null,
-        uniqueKey: kotlin.String? = null,
-        subjectDigest: kotlin.String? = null,
-        concurrencyKey: kotlin.String? = null,
-        traceparent: kotlin.String? = null,
-        labels: kotlin.collections.List<kotlin.String>? = null,
-        retryDelaySeconds: kotlin.Int? = null,
-        retryDelayMaxSeconds: kotlin.Int? = null,
-        nonRetryableReasons: kotlin.String? = null,
-        name: kotlin.String? = null,
-        after: kotlin.collections.List<kotlin.String>? = null,
-        onDependencyFailure: DependencyFailure? = null,
-        retryJitterPercent: kotlin.Int? = null,
-        timeoutSeconds: kotlin.Int? = null,
-        subject: kotlin.String? = null,
-        requestId: kotlin.String? = null,
-        sequenceKey: kotlin.String? = null,
-        sequenceMode: SequenceMode? = null,
-        sequenceVersion: kotlin.Long? = null,
-        maxDelaySeconds: kotlin.Int? = null,
-        startBy: java.time.OffsetDateTime? = null,
-        delaySeconds: kotlin.Int? = null,
-    ) : this(queue, payload, priority, runAt, maxAttempts, uniqueKey, subjectDigest, concurrencyKey, traceparent, labels, retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, name, after, onDependencyFailure, retryJitterPercent, timeoutSeconds, subject, requestId, sequenceKey, sequenceMode, sequenceVersion, maxDelaySeconds, startBy, delaySeconds, null)
+
+
 }

@@ -34,10 +34,16 @@ import com.fasterxml.jackson.annotation.JsonProperty
  *
  * @param jobs The jobs, 1 to 1000.
  */
-data class EnqueueJobsRequest(
+
+
+data class EnqueueJobsRequest (
+
     /* The jobs, 1 to 1000. */
     @param:JsonProperty("jobs")
     @get:JsonProperty("jobs")
     val jobs: kotlin.collections.List<EnqueueJobRequest>
 
-)
+) {
+
+
+}

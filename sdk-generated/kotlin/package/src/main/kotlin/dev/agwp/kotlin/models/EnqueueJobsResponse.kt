@@ -34,10 +34,16 @@ import com.fasterxml.jackson.annotation.JsonProperty
  *
  * @param jobs One job per entry, in request order.
  */
-data class EnqueueJobsResponse(
+
+
+data class EnqueueJobsResponse (
+
     /* One job per entry, in request order. */
     @param:JsonProperty("jobs")
     @get:JsonProperty("jobs")
     val jobs: kotlin.collections.List<Job>
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+
+
+}

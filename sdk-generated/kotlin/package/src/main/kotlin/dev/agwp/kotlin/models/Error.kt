@@ -37,7 +37,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param errors As in `Problem`.
  * @param reason As in `Problem`.
  */
-data class Error(
+
+
+data class Error (
+
     /* As in `Problem`. */
     @param:JsonProperty("code")
     @get:JsonProperty("code")
@@ -59,12 +62,6 @@ data class Error(
     val reason: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        code: kotlin.String,
-        detail: kotlin.String,
-        errors: kotlin.collections.List<FieldError>? = null,
-    ) : this(code, detail, errors, null)
+
+
 }

@@ -40,7 +40,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
  * @param claimNext If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If `next_job` is absent, call claimJob.
  */
-data class FailJobRequest(
+
+
+data class FailJobRequest (
+
     /* The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. */
     @param:JsonProperty("worker")
     @get:JsonProperty("worker")
@@ -77,15 +80,6 @@ data class FailJobRequest(
     val claimNext: ClaimNext? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        worker: kotlin.String,
-        reason: kotlin.String? = null,
-        message: kotlin.String? = null,
-        retryDelaySeconds: kotlin.Int? = null,
-        terminal: kotlin.Boolean? = null,
-        fencingToken: kotlin.Long? = null,
-    ) : this(worker, reason, message, retryDelaySeconds, terminal, fencingToken, null)
+
+
 }

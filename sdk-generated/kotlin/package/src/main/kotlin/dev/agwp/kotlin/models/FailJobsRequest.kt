@@ -34,10 +34,16 @@ import com.fasterxml.jackson.annotation.JsonProperty
  *
  * @param failures The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
  */
-data class FailJobsRequest(
+
+
+data class FailJobsRequest (
+
     /* The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`. */
     @param:JsonProperty("failures")
     @get:JsonProperty("failures")
     val failures: kotlin.collections.List<JobFailure>
 
-)
+) {
+
+
+}

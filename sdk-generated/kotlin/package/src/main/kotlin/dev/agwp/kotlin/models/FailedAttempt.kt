@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param attempt The attempt's fencing token, 0 to 4294967295.
  * @param reason The reason of the attempt's error, or `failed` if it completed with that outcome.
  */
-data class FailedAttempt(
+
+
+data class FailedAttempt (
+
     /* The ID of the job. */
     @param:JsonProperty("job_id")
     @get:JsonProperty("job_id")
@@ -51,4 +54,7 @@ data class FailedAttempt(
     @get:JsonProperty("reason")
     val reason: kotlin.String
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+
+
+}

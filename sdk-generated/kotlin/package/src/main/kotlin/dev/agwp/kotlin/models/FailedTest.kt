@@ -34,7 +34,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param name The name of the test.
  * @param message Why it failed, possibly on several lines.
  */
-data class FailedTest(
+
+
+data class FailedTest (
+
     /* The name of the test. */
     @param:JsonProperty("name")
     @get:JsonProperty("name")
@@ -45,4 +48,7 @@ data class FailedTest(
     @get:JsonProperty("message")
     val message: kotlin.String
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+
+
+}

@@ -34,7 +34,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param `field` The path of the field in the request, for example `jobs[3].queue`.
  * @param message The rule that the value violates.
  */
-data class FieldError(
+
+
+data class FieldError (
+
     /* The path of the field in the request, for example `jobs[3].queue`. */
     @param:JsonProperty("field")
     @get:JsonProperty("field")
@@ -45,4 +48,7 @@ data class FieldError(
     @get:JsonProperty("message")
     val message: kotlin.String
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+
+
+}

@@ -36,7 +36,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param maxAgeSeconds How many seconds ago a job may have finished, 0 to 2147483647. Defaults to 604800, which is 7 days.
  * @param allowUnsandboxed Whether a job that ran without a sandbox also matches. Defaults to false.
  */
-data class FindReusableResultsRequest(
+
+
+data class FindReusableResultsRequest (
+
     /* The inputs to look up, 1 to 1000 of them. */
     @param:JsonProperty("queries")
     @get:JsonProperty("queries")
@@ -53,11 +56,6 @@ data class FindReusableResultsRequest(
     val allowUnsandboxed: kotlin.Boolean? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        queries: kotlin.collections.List<ReusableResultQuery>,
-        maxAgeSeconds: kotlin.Int? = null,
-    ) : this(queries, maxAgeSeconds, null)
+
+
 }

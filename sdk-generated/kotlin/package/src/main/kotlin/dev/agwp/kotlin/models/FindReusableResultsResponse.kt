@@ -34,10 +34,16 @@ import com.fasterxml.jackson.annotation.JsonProperty
  *
  * @param results One entry for each query that has a match, in the order of the queries.
  */
-data class FindReusableResultsResponse(
+
+
+data class FindReusableResultsResponse (
+
     /* One entry for each query that has a match, in the order of the queries. */
     @param:JsonProperty("results")
     @get:JsonProperty("results")
     val results: kotlin.collections.List<ReusableResult>
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+
+
+}

@@ -36,7 +36,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param name The name of the step, unique within the job: 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
  * @param pageToken The `next_page_token` from the previous page, 1 to 256 characters. Omit it to get the first page.
  */
-data class FindStepRequest(
+
+
+data class FindStepRequest (
+
     /* The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.  */
     @param:JsonProperty("worker")
     @get:JsonProperty("worker")
@@ -58,12 +61,6 @@ data class FindStepRequest(
     val pageToken: kotlin.String? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        worker: kotlin.String,
-        fencingToken: kotlin.Long,
-        name: kotlin.String,
-    ) : this(worker, fencingToken, name, null)
+
+
 }

@@ -37,7 +37,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param step The step. Absent if the job has no step with this name.
  * @param nextPageToken Pass this value as `page_token` to get the next page. Absent on the last page.
  */
-data class FindStepResponse(
+
+
+data class FindStepResponse (
+
     /* The children on this page, in the order of their request. */
     @param:JsonProperty("children")
     @get:JsonProperty("children")
@@ -54,11 +57,6 @@ data class FindStepResponse(
     val nextPageToken: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        children: kotlin.collections.List<Job>,
-        step: Step? = null,
-    ) : this(children, step, null)
+
+
 }

@@ -49,7 +49,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param author The author of the commit, if known.
  * @param checks The checks in dependency order. In the response to listGates, present only with `include_checks`.
  */
-data class Gate(
+
+
+data class Gate (
+
     /* The ID of the gate. */
     @param:JsonProperty("gate_id")
     @get:JsonProperty("gate_id")
@@ -131,24 +134,6 @@ data class Gate(
     val checks: kotlin.collections.List<GateCheck>? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        gateId: kotlin.String,
-        commit: kotlin.String,
-        requireStatements: kotlin.Boolean,
-        createdAt: java.time.OffsetDateTime,
-        updatedAt: java.time.OffsetDateTime,
-        decision: kotlin.String,
-        summary: kotlin.String,
-        checkCount: kotlin.Int,
-        passedCount: kotlin.Int,
-        failedCount: kotlin.Int,
-        reusedCount: kotlin.Int,
-        repository: kotlin.String? = null,
-        branch: kotlin.String? = null,
-        subjectLine: kotlin.String? = null,
-        author: kotlin.String? = null,
-    ) : this(gateId, commit, requireStatements, createdAt, updatedAt, decision, summary, checkCount, passedCount, failedCount, reusedCount, repository, branch, subjectLine, author, null)
+
+
 }

@@ -54,7 +54,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param attestationKeyId The job's `attestation_key_id`.
  * @param tests The tests that the worker reported in the job's `result.tests`.
  */
-data class GateCheck(
+
+
+data class GateCheck (
+
     /* The name of the check. */
     @param:JsonProperty("name")
     @get:JsonProperty("name")
@@ -156,28 +159,6 @@ data class GateCheck(
     val tests: TestResults? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        name: kotlin.String,
-        queue: kotlin.String,
-        optional: kotlin.Boolean,
-        status: kotlin.String,
-        flaky: kotlin.Boolean,
-        after: kotlin.collections.List<kotlin.String>? = null,
-        details: kotlin.String? = null,
-        jobId: kotlin.String? = null,
-        attempts: kotlin.Long? = null,
-        claimedBy: kotlin.String? = null,
-        enqueuedAt: java.time.OffsetDateTime? = null,
-        startedAt: java.time.OffsetDateTime? = null,
-        finishedAt: java.time.OffsetDateTime? = null,
-        durationMilliseconds: kotlin.Long? = null,
-        earlierFailures: kotlin.collections.List<FailedAttempt>? = null,
-        reusedFrom: kotlin.String? = null,
-        problem: kotlin.String? = null,
-        attestationDigest: kotlin.String? = null,
-        attestationKeyId: kotlin.String? = null,
-    ) : this(name, queue, optional, status, flaky, after, details, jobId, attempts, claimedBy, enqueuedAt, startedAt, finishedAt, durationMilliseconds, earlierFailures, reusedFrom, problem, attestationDigest, attestationKeyId, null)
+
+
 }

@@ -28,6 +28,7 @@ package dev.agwp.kotlin.models
 import dev.agwp.kotlin.models.DependencyFailure
 
 import com.fasterxml.jackson.annotation.JsonProperty
+import com.fasterxml.jackson.annotation.JsonValue
 
 /**
  * A check, and the fields that its job must have.
@@ -43,7 +44,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param reusedJobId A job that findReusableResults returned for the queue and `input_digest`, 1 to 64 characters of `A-Z a-z 0-9 _ -`. It counts while the check has no job of its own, and until its inputs fail, its key is revoked or retention deletes it.
  * @param type The `type` of its job, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. If omitted, the job must have no type.
  */
-data class GateCheckDefinition(
+
+
+data class GateCheckDefinition (
+
     /* The name of the check and of its job, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Must be unique within the gate.  */
     @param:JsonProperty("name")
     @get:JsonProperty("name")
@@ -95,18 +99,6 @@ data class GateCheckDefinition(
     val type: kotlin.String? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        name: kotlin.String,
-        queue: kotlin.String,
-        after: kotlin.collections.List<kotlin.String>? = null,
-        optional: kotlin.Boolean? = null,
-        payload: kotlin.collections.Map<kotlin.String, kotlin.Any>? = null,
-        subjectDigest: kotlin.String? = null,
-        onDependencyFailure: DependencyFailure? = null,
-        inputDigest: kotlin.String? = null,
-        reusedJobId: kotlin.String? = null,
-    ) : this(name, queue, after, optional, payload, subjectDigest, onDependencyFailure, inputDigest, reusedJobId, null)
+
+
 }

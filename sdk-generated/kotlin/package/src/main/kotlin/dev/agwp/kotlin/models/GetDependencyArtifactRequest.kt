@@ -37,7 +37,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param name The artifact's name, 1 to 512 characters.
  * @param offset How many bytes to skip, 0 to 1099511627776. Defaults to 0.
  */
-data class GetDependencyArtifactRequest(
+
+
+data class GetDependencyArtifactRequest (
+
     /* The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.  */
     @param:JsonProperty("worker")
     @get:JsonProperty("worker")
@@ -64,13 +67,6 @@ data class GetDependencyArtifactRequest(
     val offset: kotlin.Long? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        worker: kotlin.String,
-        fencingToken: kotlin.Long,
-        dependencyId: kotlin.String,
-        name: kotlin.String,
-    ) : this(worker, fencingToken, dependencyId, name, null)
+
+
 }

@@ -38,7 +38,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
  * @param omitPayload If true, the response omits `payload`, which the holder already has and which can be 256 KiB. Defaults to false.
  */
-data class HeartbeatJobRequest(
+
+
+data class HeartbeatJobRequest (
+
     /* The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. */
     @param:JsonProperty("worker")
     @get:JsonProperty("worker")
@@ -70,14 +73,6 @@ data class HeartbeatJobRequest(
     val omitPayload: kotlin.Boolean? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        worker: kotlin.String,
-        leaseSeconds: kotlin.Int? = null,
-        progress: kotlin.Int? = null,
-        statusMessage: kotlin.String? = null,
-        fencingToken: kotlin.Long? = null,
-    ) : this(worker, leaseSeconds, progress, statusMessage, fencingToken, null)
+
+
 }

@@ -34,10 +34,16 @@ import com.fasterxml.jackson.annotation.JsonProperty
  *
  * @param heartbeats The entries, 1 to 100, each for a different job.
  */
-data class HeartbeatJobsRequest(
+
+
+data class HeartbeatJobsRequest (
+
     /* The entries, 1 to 100, each for a different job. */
     @param:JsonProperty("heartbeats")
     @get:JsonProperty("heartbeats")
     val heartbeats: kotlin.collections.List<JobHeartbeat>
 
-)
+) {
+
+
+}

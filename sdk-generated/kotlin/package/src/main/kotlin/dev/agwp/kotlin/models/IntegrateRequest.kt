@@ -41,7 +41,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param validation The job that validates the change. If omitted, the integration is `accepted` and no job is created.
  * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. A retry by the same holder returns the original integration. Use a new ID for each new change.
  */
-data class IntegrateRequest(
+
+
+data class IntegrateRequest (
+
     /* The repository that the change applies to, 1 to 256 characters of `A-Z a-z 0-9 . _ : / @ -`. */
     @param:JsonProperty("repo")
     @get:JsonProperty("repo")
@@ -83,16 +86,6 @@ data class IntegrateRequest(
     val requestId: kotlin.String? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        repo: kotlin.String,
-        changeDigest: kotlin.String,
-        paths: kotlin.collections.List<kotlin.String>,
-        fencingTokens: kotlin.collections.List<kotlin.Long>,
-        holder: kotlin.String,
-        base: kotlin.String? = null,
-        validation: Validation? = null,
-    ) : this(repo, changeDigest, paths, fencingTokens, holder, base, validation, null)
+
+
 }

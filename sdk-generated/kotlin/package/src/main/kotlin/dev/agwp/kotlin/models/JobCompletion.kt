@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param jobId The `job_id` returned by claimJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
  * @param completion The request to apply to this job.
  */
-data class JobCompletion(
+
+
+data class JobCompletion (
+
     /* The `job_id` returned by claimJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`. */
     @param:JsonProperty("job_id")
     @get:JsonProperty("job_id")
@@ -46,4 +49,7 @@ data class JobCompletion(
     @get:JsonProperty("completion")
     val completion: CompleteJobRequest
 
-)
+) {
+
+
+}

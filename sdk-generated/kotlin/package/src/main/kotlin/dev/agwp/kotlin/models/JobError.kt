@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param at When the attempt ended.
  * @param message A human-readable error message.
  */
-data class JobError(
+
+
+data class JobError (
+
     /* A machine-readable reason: the value that the worker sent to failJob (`failed` by default), or `lease_expired` if the lease of the last allowed attempt expired. It can also be `no_claims_left` if the job reached the highest possible fencing token, or `dependency_failed` if a dependency in `after` did not pass. It is `timeout` if the attempt exceeded `timeout_seconds`. It is `superseded` if a later job of the sequence cancelled the job, `not_started` if the job was not claimed before `start_by`, or `parent_cancelled` if the parent was cancelled while it waited for the job.  */
     @param:JsonProperty("reason")
     @get:JsonProperty("reason")
@@ -52,11 +55,6 @@ data class JobError(
     val message: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        reason: kotlin.String,
-        at: java.time.OffsetDateTime,
-    ) : this(reason, at, null)
+
+
 }

@@ -34,7 +34,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param `value` The value of the grouping field. Empty for jobs that have no value.
  * @param jobs How many jobs are in the group.
  */
-data class JobGroup(
+
+
+data class JobGroup (
+
     /* The value of the grouping field. Empty for jobs that have no value. */
     @param:JsonProperty("value")
     @get:JsonProperty("value")
@@ -45,4 +48,7 @@ data class JobGroup(
     @get:JsonProperty("jobs")
     val jobs: kotlin.Long
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+
+
+}

@@ -41,7 +41,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param `data` The output, which need not be valid UTF-8. Base64-encoded in JSON. Absent if there is none at this offset.
  * @param error The error that ended this attempt. Absent if the attempt is running, completed the job, or was released or cancelled.
  */
-data class JobLog(
+
+
+data class JobLog (
+
     /* The ID of the job. */
     @param:JsonProperty("job_id")
     @get:JsonProperty("job_id")
@@ -83,16 +86,6 @@ data class JobLog(
     val error: JobError? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        jobId: kotlin.String,
-        attempt: kotlin.Long,
-        offset: kotlin.Long,
-        nextOffset: kotlin.Long,
-        propertySize: kotlin.Long,
-        complete: kotlin.Boolean,
-        `data`: kotlin.ByteArray? = null,
-    ) : this(jobId, attempt, offset, nextOffset, propertySize, complete, `data`, null)
+
+
 }

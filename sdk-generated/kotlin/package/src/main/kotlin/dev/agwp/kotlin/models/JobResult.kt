@@ -36,7 +36,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param job The state of the job after the call. Absent if the entry was rejected.
  * @param error The error, if the entry was rejected. A rejected entry changes nothing.
  */
-data class JobResult(
+
+
+data class JobResult (
+
     /* The state of the job after the call. Absent if the entry was rejected. */
     @param:JsonProperty("job")
     @get:JsonProperty("job")
@@ -48,10 +51,6 @@ data class JobResult(
     val error: Error? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        job: Job? = null,
-    ) : this(job, null)
+
+
 }

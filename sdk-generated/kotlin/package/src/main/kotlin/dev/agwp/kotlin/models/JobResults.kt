@@ -34,10 +34,16 @@ import com.fasterxml.jackson.annotation.JsonProperty
  *
  * @param results One result per entry, in request order.
  */
-data class JobResults(
+
+
+data class JobResults (
+
     /* One result per entry, in request order. */
     @param:JsonProperty("results")
     @get:JsonProperty("results")
     val results: kotlin.collections.List<JobResult>
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+
+
+}

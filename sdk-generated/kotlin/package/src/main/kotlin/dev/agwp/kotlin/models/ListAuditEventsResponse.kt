@@ -34,10 +34,16 @@ import com.fasterxml.jackson.annotation.JsonProperty
  *
  * @param events The events, sorted by `seq`.
  */
-data class ListAuditEventsResponse(
+
+
+data class ListAuditEventsResponse (
+
     /* The events, sorted by `seq`. */
     @param:JsonProperty("events")
     @get:JsonProperty("events")
     val events: kotlin.collections.List<AuditEvent>
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+
+
+}

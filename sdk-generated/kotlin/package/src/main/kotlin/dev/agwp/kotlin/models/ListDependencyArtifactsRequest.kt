@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. A decimal string is also accepted.
  * @param pageToken The `next_page_token` from the previous page, 1 to 4096 characters. Omit it to get the first page.
  */
-data class ListDependencyArtifactsRequest(
+
+
+data class ListDependencyArtifactsRequest (
+
     /* The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.  */
     @param:JsonProperty("worker")
     @get:JsonProperty("worker")
@@ -52,11 +55,6 @@ data class ListDependencyArtifactsRequest(
     val pageToken: kotlin.String? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        worker: kotlin.String,
-        fencingToken: kotlin.Long,
-    ) : this(worker, fencingToken, null)
+
+
 }

@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param gates The gates on this page, newest first.
  * @param nextPageToken Pass this value as `page_token` to get the next page. Absent on the last page.
  */
-data class ListGatesResponse(
+
+
+data class ListGatesResponse (
+
     /* The gates on this page, newest first. */
     @param:JsonProperty("gates")
     @get:JsonProperty("gates")
@@ -47,10 +50,6 @@ data class ListGatesResponse(
     val nextPageToken: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        gates: kotlin.collections.List<Gate>,
-    ) : this(gates, null)
+
+
 }

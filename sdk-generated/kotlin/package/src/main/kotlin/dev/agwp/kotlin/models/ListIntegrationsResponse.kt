@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param integrations The integrations on this page, newest first.
  * @param nextPageToken Pass this value as `page_token` to get the next page. Absent on the last page.
  */
-data class ListIntegrationsResponse(
+
+
+data class ListIntegrationsResponse (
+
     /* The integrations on this page, newest first. */
     @param:JsonProperty("integrations")
     @get:JsonProperty("integrations")
@@ -47,10 +50,6 @@ data class ListIntegrationsResponse(
     val nextPageToken: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        integrations: kotlin.collections.List<Integration>,
-    ) : this(integrations, null)
+
+
 }

@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param artifacts The artifacts on this page, sorted by name.
  * @param nextPageToken Pass this value as `page_token` to get the next page. Absent on the last page.
  */
-data class ListJobArtifactsResponse(
+
+
+data class ListJobArtifactsResponse (
+
     /* The artifacts on this page, sorted by name. */
     @param:JsonProperty("artifacts")
     @get:JsonProperty("artifacts")
@@ -47,10 +50,6 @@ data class ListJobArtifactsResponse(
     val nextPageToken: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        artifacts: kotlin.collections.List<Artifact>,
-    ) : this(artifacts, null)
+
+
 }

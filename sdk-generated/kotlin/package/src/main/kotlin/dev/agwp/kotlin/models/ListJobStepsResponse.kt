@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param steps The steps on this page, in the order in which they were first saved.
  * @param nextPageToken Pass this value as `page_token` to get the next page. Absent on the last page.
  */
-data class ListJobStepsResponse(
+
+
+data class ListJobStepsResponse (
+
     /* The steps on this page, in the order in which they were first saved. */
     @param:JsonProperty("steps")
     @get:JsonProperty("steps")
@@ -47,10 +50,6 @@ data class ListJobStepsResponse(
     val nextPageToken: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        steps: kotlin.collections.List<Step>,
-    ) : this(steps, null)
+
+
 }

@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param jobs The jobs on this page, newest first.
  * @param nextPageToken Pass this value as `page_token` to get the next page. Absent on the last page.
  */
-data class ListJobsResponse(
+
+
+data class ListJobsResponse (
+
     /* The jobs on this page, newest first. */
     @param:JsonProperty("jobs")
     @get:JsonProperty("jobs")
@@ -47,10 +50,6 @@ data class ListJobsResponse(
     val nextPageToken: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        jobs: kotlin.collections.List<Job>,
-    ) : this(jobs, null)
+
+
 }

@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param leases The leases on this page, newest first.
  * @param nextPageToken Pass this value as `page_token` to get the next page. Absent on the last page.
  */
-data class ListLeasesResponse(
+
+
+data class ListLeasesResponse (
+
     /* The leases on this page, newest first. */
     @param:JsonProperty("leases")
     @get:JsonProperty("leases")
@@ -47,10 +50,6 @@ data class ListLeasesResponse(
     val nextPageToken: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        leases: kotlin.collections.List<Lease>,
-    ) : this(leases, null)
+
+
 }

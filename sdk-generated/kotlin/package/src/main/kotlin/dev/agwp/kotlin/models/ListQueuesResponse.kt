@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param queues The queues on this page, sorted by name.
  * @param nextPageToken Pass this value as `page_token` to get the next page. Absent on the last page.
  */
-data class ListQueuesResponse(
+
+
+data class ListQueuesResponse (
+
     /* The queues on this page, sorted by name. */
     @param:JsonProperty("queues")
     @get:JsonProperty("queues")
@@ -47,10 +50,6 @@ data class ListQueuesResponse(
     val nextPageToken: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        queues: kotlin.collections.List<Queue>,
-    ) : this(queues, null)
+
+
 }

@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param schedules The schedules on this page, sorted by name.
  * @param nextPageToken Pass this value as `page_token` to get the next page. Absent on the last page.
  */
-data class ListSchedulesResponse(
+
+
+data class ListSchedulesResponse (
+
     /* The schedules on this page, sorted by name. */
     @param:JsonProperty("schedules")
     @get:JsonProperty("schedules")
@@ -47,10 +50,6 @@ data class ListSchedulesResponse(
     val nextPageToken: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        schedules: kotlin.collections.List<Schedule>,
-    ) : this(schedules, null)
+
+
 }

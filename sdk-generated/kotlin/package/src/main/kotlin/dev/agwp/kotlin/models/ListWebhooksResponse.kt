@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param webhooks The webhooks on this page, sorted by name.
  * @param nextPageToken Pass this value as `page_token` to get the next page. Absent on the last page.
  */
-data class ListWebhooksResponse(
+
+
+data class ListWebhooksResponse (
+
     /* The webhooks on this page, sorted by name. */
     @param:JsonProperty("webhooks")
     @get:JsonProperty("webhooks")
@@ -47,10 +50,6 @@ data class ListWebhooksResponse(
     val nextPageToken: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        webhooks: kotlin.collections.List<Webhook>,
-    ) : this(webhooks, null)
+
+
 }

@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param workers The workers on this page, sorted by holder name.
  * @param nextPageToken Pass this value as `page_token` to get the next page. Absent on the last page.
  */
-data class ListWorkersResponse(
+
+
+data class ListWorkersResponse (
+
     /* The workers on this page, sorted by holder name. */
     @param:JsonProperty("workers")
     @get:JsonProperty("workers")
@@ -47,10 +50,6 @@ data class ListWorkersResponse(
     val nextPageToken: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        workers: kotlin.collections.List<WorkerInfo>,
-    ) : this(workers, null)
+
+
 }

@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param scopes The scopes, from `enqueue`, `work`, `read` and `operate`. Later releases may add scopes.
  * @param queues Patterns of the accessible queues, in which `*` matches any characters. An unrestricted credential has the pattern `*`.
  */
-data class Permissions(
+
+
+data class Permissions (
+
     /* The name under which the audit log records the caller. */
     @param:JsonProperty("principal")
     @get:JsonProperty("principal")
@@ -51,4 +54,7 @@ data class Permissions(
     @get:JsonProperty("queues")
     val queues: kotlin.collections.List<kotlin.String>
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+
+
+}

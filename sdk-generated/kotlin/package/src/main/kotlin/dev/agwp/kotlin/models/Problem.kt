@@ -40,7 +40,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param errors The invalid fields, if any. Limited to the first 5,000.
  * @param reason The machine-readable cause. Absent if none of the following values applies. An error never reveals the current fencing token. Later releases may add values.  For jobs: `unknown_job` (no job has this ID), `not_holder` (the caller does not currently hold the job), `stale_fencing_token` (a later claim under the caller's name holds the job), `fencing_token_required` (a required token is missing), `job_ended` (the job is `succeeded` or `dead`) and `job_cancelled`.  For completions by the holder: `attestation_required` (a required in-toto Statement is missing), `attestation_unsigned` (the queue requires a signature), `attestation_invalid` (no signature verifies with the caller's keys) and `attestation_mismatch` (a required attestation names another subject, job, attempt or principal).  For file leases and integrations: `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call is waiting for one), `not_holder` (no lease of the caller covers the path), `stale_fencing_token` (the token does not match the lease, or an overlapping lease has since been granted), `lease_released`, `lease_expired`, `unknown_integration` and `stale_base` (the path has changed since `base`, or `base` is not an integration in the repository).  For any of these records: `removed` (the record was not found and is old enough for retention to have deleted it). For any call: `slow_body` (the request body timed out; nothing was applied, so the request can be retried unchanged). For sequences: `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry).
  */
-data class Problem(
+
+
+data class Problem (
+
     /* A URI that identifies the problem type, `urn:agwp:problem:<code>`. */
     @param:JsonProperty("type")
     @get:JsonProperty("type")
@@ -77,15 +80,6 @@ data class Problem(
     val reason: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        type: kotlin.String,
-        title: kotlin.String,
-        status: kotlin.Int,
-        detail: kotlin.String,
-        code: kotlin.String,
-        errors: kotlin.collections.List<FieldError>? = null,
-    ) : this(type, title, status, detail, code, errors, null)
+
+
 }

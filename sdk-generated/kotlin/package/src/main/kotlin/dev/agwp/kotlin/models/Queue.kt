@@ -64,7 +64,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param demand How many jobs could be running now, for autoscalers: the claimed jobs, plus up to 1,000 claimable jobs whose keys have room, within `concurrency_limit`. A paused queue counts only claimed jobs.
  * @param oldestReadyAgeSeconds Like `oldest_claimable_age_seconds`, but without the jobs that wait for a limit of their `concurrency_key`. Absent if there are no others.
  */
-data class Queue(
+
+
+data class Queue (
+
     /* The name of the queue. */
     @param:JsonProperty("queue")
     @get:JsonProperty("queue")
@@ -211,37 +214,6 @@ data class Queue(
     val oldestReadyAgeSeconds: kotlin.Long? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        queue: kotlin.String,
-        paused: kotlin.Boolean,
-        depth: QueueDepth,
-        oldestClaimableAgeSeconds: kotlin.Long? = null,
-        requireFencing: kotlin.Boolean? = null,
-        unfencedCalls: kotlin.collections.List<UnfencedCalls>? = null,
-        attestation: kotlin.String? = null,
-        attestationFaults: kotlin.collections.List<AttestationFaults>? = null,
-        retainSucceededSeconds: kotlin.Int? = null,
-        retainDeadSeconds: kotlin.Int? = null,
-        retainCancelledSeconds: kotlin.Int? = null,
-        retainAttestationsSeconds: kotlin.Int? = null,
-        concurrencyLimit: kotlin.Int? = null,
-        concurrencyLimitPerKey: kotlin.Int? = null,
-        rateLimit: kotlin.Int? = null,
-        rateLimitPeriodSeconds: kotlin.Int? = null,
-        retryDelaySeconds: kotlin.Int? = null,
-        retryDelayMaxSeconds: kotlin.Int? = null,
-        nonRetryableReasons: kotlin.String? = null,
-        maxAttempts: kotlin.Long? = null,
-        deadLetterQueue: kotlin.String? = null,
-        retryJitterPercent: kotlin.Int? = null,
-        timeoutSeconds: kotlin.Int? = null,
-        keepKeyAfterCancel: kotlin.Boolean? = null,
-        fair: kotlin.Boolean? = null,
-        rateLimitPerKey: kotlin.Int? = null,
-        rateLimitPerKeyPeriodSeconds: kotlin.Int? = null,
-        demand: kotlin.Int? = null,
-    ) : this(queue, paused, depth, oldestClaimableAgeSeconds, requireFencing, unfencedCalls, attestation, attestationFaults, retainSucceededSeconds, retainDeadSeconds, retainCancelledSeconds, retainAttestationsSeconds, concurrencyLimit, concurrencyLimitPerKey, rateLimit, rateLimitPeriodSeconds, retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, maxAttempts, deadLetterQueue, retryJitterPercent, timeoutSeconds, keepKeyAfterCancel, fair, rateLimitPerKey, rateLimitPerKeyPeriodSeconds, demand, null)
+
+
 }

@@ -39,7 +39,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param passed How many of the `succeeded` jobs have the outcome `passed`.
  * @param failed How many of the `succeeded` jobs have the outcome `failed`.
  */
-data class QueueDepth(
+
+
+data class QueueDepth (
+
     /* How many jobs are queued, including jobs whose `run_at` is in the future. */
     @param:JsonProperty("queued")
     @get:JsonProperty("queued")
@@ -76,15 +79,6 @@ data class QueueDepth(
     val failed: kotlin.Long? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        queued: kotlin.Long,
-        claimed: kotlin.Long,
-        succeeded: kotlin.Long,
-        dead: kotlin.Long,
-        cancelled: kotlin.Long,
-        passed: kotlin.Long? = null,
-    ) : this(queued, claimed, succeeded, dead, cancelled, passed, null)
+
+
 }

@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param intervalSeconds The length of each interval in seconds.
  * @param intervals The intervals in which a queue had a backlog or finished a job, sorted by queue and then by time.
  */
-data class QueueHistory(
+
+
+data class QueueHistory (
+
     /* The length of each interval in seconds. */
     @param:JsonProperty("interval_seconds")
     @get:JsonProperty("interval_seconds")
@@ -46,4 +49,7 @@ data class QueueHistory(
     @get:JsonProperty("intervals")
     val intervals: kotlin.collections.List<QueueInterval>
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+
+
+}

@@ -40,7 +40,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param totalDurationMilliseconds How many milliseconds the passed and failed jobs took together, each from its claim to its completion.
  * @param maxDurationMilliseconds How many milliseconds the slowest job took from its claim to its completion.
  */
-data class QueueInterval(
+
+
+data class QueueInterval (
+
     /* The name of the queue. */
     @param:JsonProperty("queue")
     @get:JsonProperty("queue")
@@ -81,4 +84,7 @@ data class QueueInterval(
     @get:JsonProperty("max_duration_milliseconds")
     val maxDurationMilliseconds: kotlin.Long
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+
+
+}

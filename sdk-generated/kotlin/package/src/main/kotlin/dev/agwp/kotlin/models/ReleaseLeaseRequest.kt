@@ -34,7 +34,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param holder The holder label used to acquire the lease, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
  * @param fencingToken The `fencing_token` returned by acquireLease, 1 to 9007199254740991. A decimal string is also accepted.
  */
-data class ReleaseLeaseRequest(
+
+
+data class ReleaseLeaseRequest (
+
     /* The holder label used to acquire the lease, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. */
     @param:JsonProperty("holder")
     @get:JsonProperty("holder")
@@ -45,4 +48,7 @@ data class ReleaseLeaseRequest(
     @get:JsonProperty("fencing_token")
     val fencingToken: kotlin.Long
 
-)
+) {
+
+
+}

@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param fencingToken The `fencing_token` returned by acquireLease, 1 to 9007199254740991. A decimal string is also accepted.
  * @param ttlSeconds Seconds until the lease expires, from when this call is applied, 1 to 86400. Defaults to 60.
  */
-data class RenewLeaseRequest(
+
+
+data class RenewLeaseRequest (
+
     /* The holder label used to acquire the lease, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. */
     @param:JsonProperty("holder")
     @get:JsonProperty("holder")
@@ -52,11 +55,6 @@ data class RenewLeaseRequest(
     val ttlSeconds: kotlin.Int? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        holder: kotlin.String,
-        fencingToken: kotlin.Long,
-    ) : this(holder, fencingToken, null)
+
+
 }

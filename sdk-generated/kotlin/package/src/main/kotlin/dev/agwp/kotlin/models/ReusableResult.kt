@@ -36,7 +36,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param inputDigest The input digest of the query.
  * @param job The job that passed with these inputs.
  */
-data class ReusableResult(
+
+
+data class ReusableResult (
+
     /* The queue of the query. */
     @param:JsonProperty("queue")
     @get:JsonProperty("queue")
@@ -52,4 +55,7 @@ data class ReusableResult(
     @get:JsonProperty("job")
     val job: Job
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+
+
+}

@@ -34,7 +34,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param queue The queue of the check, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
  * @param inputDigest The digest of the check's inputs, as `sha256:` followed by 64 lower-case hex digits.
  */
-data class ReusableResultQuery(
+
+
+data class ReusableResultQuery (
+
     /* The queue of the check, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.  */
     @param:JsonProperty("queue")
     @get:JsonProperty("queue")
@@ -45,4 +48,7 @@ data class ReusableResultQuery(
     @get:JsonProperty("input_digest")
     val inputDigest: kotlin.String
 
-)
+) {
+
+
+}

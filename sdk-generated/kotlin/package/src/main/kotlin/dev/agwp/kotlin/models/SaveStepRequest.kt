@@ -40,7 +40,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param jobs Up to 1000 children, as in enqueueJobs but without `request_id`. Ignored if the step exists. With `wait`, a child cannot have a `unique_key` or `sequence_key`, and its `after` can name only other children of this step, because the parent could otherwise wait for itself.
  * @param wait If true, and a child of this step is unfinished, the call releases the claim without using an attempt. The job becomes claimable again when all of those children have finished, with any outcome. Cancelling the job meanwhile cancels them. Defaults to false.
  */
-data class SaveStepRequest(
+
+
+data class SaveStepRequest (
+
     /* The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.  */
     @param:JsonProperty("worker")
     @get:JsonProperty("worker")
@@ -77,15 +80,6 @@ data class SaveStepRequest(
     val wait: kotlin.Boolean? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        worker: kotlin.String,
-        fencingToken: kotlin.Long,
-        name: kotlin.String,
-        revision: kotlin.Int? = null,
-        `value`: kotlin.collections.Map<kotlin.String, kotlin.Any>? = null,
-        jobs: kotlin.collections.List<EnqueueJobRequest>? = null,
-    ) : this(worker, fencingToken, name, revision, `value`, jobs, null)
+
+
 }

@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param step The stored step, which an earlier call may have saved.
  * @param waiting True if the claim has been released to wait for the children. The worker must stop the attempt and report nothing.
  */
-data class SaveStepResponse(
+
+
+data class SaveStepResponse (
+
     /* The stored step, which an earlier call may have saved. */
     @param:JsonProperty("step")
     @get:JsonProperty("step")
@@ -46,4 +49,7 @@ data class SaveStepResponse(
     @get:JsonProperty("waiting")
     val waiting: kotlin.Boolean
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+
+
+}

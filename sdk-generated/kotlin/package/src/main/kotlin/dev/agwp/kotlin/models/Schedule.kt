@@ -42,7 +42,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param lastRunAt The scheduled time of the most recently enqueued job. Absent before the first run.
  * @param lastJobId The ID of the most recently enqueued job, which retention may have deleted. Absent before the first run.
  */
-data class Schedule(
+
+
+data class Schedule (
+
     /* The name of the schedule. */
     @param:JsonProperty("schedule")
     @get:JsonProperty("schedule")
@@ -89,17 +92,6 @@ data class Schedule(
     val lastJobId: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        schedule: kotlin.String,
-        cron: kotlin.String,
-        timeZone: kotlin.String,
-        job: ScheduledJob,
-        missedRuns: kotlin.String,
-        paused: kotlin.Boolean,
-        nextRuns: kotlin.collections.List<java.time.OffsetDateTime>? = null,
-        lastRunAt: java.time.OffsetDateTime? = null,
-    ) : this(schedule, cron, timeZone, job, missedRuns, paused, nextRuns, lastRunAt, null)
+
+
 }

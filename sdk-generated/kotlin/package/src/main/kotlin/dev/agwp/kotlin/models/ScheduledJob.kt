@@ -49,7 +49,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param sequenceMode What a run does to the earlier unfinished jobs of the sequence; see EnqueueJobRequest. Later releases may add values.
  * @param type The kind of work, by which a worker selects the handler.
  */
-data class ScheduledJob(
+
+
+data class ScheduledJob (
+
     /* The destination queue. */
     @param:JsonProperty("queue")
     @get:JsonProperty("queue")
@@ -136,25 +139,6 @@ data class ScheduledJob(
     val type: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        queue: kotlin.String,
-        payload: kotlin.collections.Map<kotlin.String, kotlin.Any>? = null,
-        priority: kotlin.Int? = null,
-        maxAttempts: kotlin.Long? = null,
-        uniqueKey: kotlin.String? = null,
-        subjectDigest: kotlin.String? = null,
-        concurrencyKey: kotlin.String? = null,
-        labels: kotlin.collections.List<kotlin.String>? = null,
-        retryDelaySeconds: kotlin.Int? = null,
-        retryDelayMaxSeconds: kotlin.Int? = null,
-        nonRetryableReasons: kotlin.String? = null,
-        retryJitterPercent: kotlin.Int? = null,
-        timeoutSeconds: kotlin.Int? = null,
-        subject: kotlin.String? = null,
-        sequenceKey: kotlin.String? = null,
-        sequenceMode: kotlin.String? = null,
-    ) : this(queue, payload, priority, maxAttempts, uniqueKey, subjectDigest, concurrencyKey, labels, retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, retryJitterPercent, timeoutSeconds, subject, sequenceKey, sequenceMode, null)
+
+
 }

@@ -40,7 +40,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param `value` The value as the holder sent it, or absent if it sent none. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
  * @param children The `job_id` of each child, in request order. Absent if the step has no children.
  */
-data class Step(
+
+
+data class Step (
+
     /* The name of the step, unique within the job. */
     @param:JsonProperty("name")
     @get:JsonProperty("name")
@@ -82,16 +85,6 @@ data class Step(
     val children: kotlin.collections.List<kotlin.String>? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        name: kotlin.String,
-        revision: kotlin.Int,
-        wait: kotlin.Boolean,
-        attempts: kotlin.Long,
-        holder: kotlin.String,
-        savedAt: java.time.OffsetDateTime,
-        `value`: kotlin.collections.Map<kotlin.String, kotlin.Any>? = null,
-    ) : this(name, revision, wait, attempts, holder, savedAt, `value`, null)
+
+
 }

@@ -37,7 +37,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param skipped How many tests were skipped.
  * @param failures The first failed tests.
  */
-data class TestResults(
+
+
+data class TestResults (
+
     /* How many tests there are, including failed and skipped tests. */
     @param:JsonProperty("total")
     @get:JsonProperty("total")
@@ -58,4 +61,7 @@ data class TestResults(
     @get:JsonProperty("failures")
     val failures: kotlin.collections.List<FailedTest>
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+
+
+}

@@ -36,7 +36,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param calls How many calls were applied, or were rejected because a token is required. Calls rejected for other reasons are not counted.
  * @param lastAt The time of the most recent occurrence, by the database clock.
  */
-data class UnfencedCalls(
+
+
+data class UnfencedCalls (
+
     /* The principal of the caller. */
     @param:JsonProperty("principal")
     @get:JsonProperty("principal")
@@ -57,4 +60,7 @@ data class UnfencedCalls(
     @get:JsonProperty("last_at")
     val lastAt: java.time.OffsetDateTime
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+
+
+}

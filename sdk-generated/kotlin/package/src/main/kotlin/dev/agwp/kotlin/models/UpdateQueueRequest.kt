@@ -28,6 +28,7 @@ package dev.agwp.kotlin.models
 import dev.agwp.kotlin.models.AttestationPolicy
 
 import com.fasterxml.jackson.annotation.JsonProperty
+import com.fasterxml.jackson.annotation.JsonValue
 
 /**
  * The queue settings to update.
@@ -55,7 +56,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param rateLimitPerKey The maximum number of jobs with the same `concurrency_key` claimed in any window of `rate_limit_per_key_period_seconds`, 1 to 10000, or 0 for unlimited. Requires a `fair` queue. Unchanged if omitted.
  * @param rateLimitPerKeyPeriodSeconds The length of the `rate_limit_per_key` window in seconds, 1 to 86400. Initially 1. Unchanged if omitted.
  */
-data class UpdateQueueRequest(
+
+
+data class UpdateQueueRequest (
+
     /* True pauses claims on this queue, and false resumes them. Unchanged if omitted. */
     @param:JsonProperty("paused")
     @get:JsonProperty("paused")
@@ -167,30 +171,6 @@ data class UpdateQueueRequest(
     val rateLimitPerKeyPeriodSeconds: kotlin.Int? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        paused: kotlin.Boolean? = null,
-        requireFencing: kotlin.Boolean? = null,
-        attestation: AttestationPolicy? = null,
-        retainSucceededSeconds: kotlin.Int? = null,
-        retainDeadSeconds: kotlin.Int? = null,
-        retainCancelledSeconds: kotlin.Int? = null,
-        retainAttestationsSeconds: kotlin.Int? = null,
-        concurrencyLimit: kotlin.Int? = null,
-        concurrencyLimitPerKey: kotlin.Int? = null,
-        rateLimit: kotlin.Int? = null,
-        rateLimitPeriodSeconds: kotlin.Int? = null,
-        retryDelaySeconds: kotlin.Int? = null,
-        retryDelayMaxSeconds: kotlin.Int? = null,
-        nonRetryableReasons: kotlin.String? = null,
-        maxAttempts: kotlin.Long? = null,
-        deadLetterQueue: kotlin.String? = null,
-        retryJitterPercent: kotlin.Int? = null,
-        timeoutSeconds: kotlin.Int? = null,
-        keepKeyAfterCancel: kotlin.Boolean? = null,
-        fair: kotlin.Boolean? = null,
-        rateLimitPerKey: kotlin.Int? = null,
-    ) : this(paused, requireFencing, attestation, retainSucceededSeconds, retainDeadSeconds, retainCancelledSeconds, retainAttestationsSeconds, concurrencyLimit, concurrencyLimitPerKey, rateLimit, rateLimitPeriodSeconds, retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, maxAttempts, deadLetterQueue, retryJitterPercent, timeoutSeconds, keepKeyAfterCancel, fair, rateLimitPerKey, null)
+
+
 }

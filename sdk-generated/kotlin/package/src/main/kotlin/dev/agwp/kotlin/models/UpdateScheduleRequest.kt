@@ -29,6 +29,7 @@ import dev.agwp.kotlin.models.EnqueueJobRequest
 import dev.agwp.kotlin.models.MissedRuns
 
 import com.fasterxml.jackson.annotation.JsonProperty
+import com.fasterxml.jackson.annotation.JsonValue
 
 /**
  * The schedule settings to create or update.
@@ -39,7 +40,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param missedRuns The policy for runs that are over a minute late because no server was running. `skip` drops them. `one` enqueues a single job for all of them. `all` enqueues a job for each run missed in the last 24 hours, and at least one. Even with `all`, runs missed before a change to `cron` or `time_zone` produce a single job. Defaults to `one`. For an existing schedule, unchanged if omitted.
  * @param paused True pauses the schedule, and false resumes it at the next scheduled time. Defaults to false. For an existing schedule, unchanged if omitted.
  */
-data class UpdateScheduleRequest(
+
+
+data class UpdateScheduleRequest (
+
     /* A cron expression of 1 to 256 characters: minute, hour, day of month, month and day of week, for example `30 2 * * 1-5`. If both day fields are restricted, a date needs to match only one of them. A day field is unrestricted only if it is `*`, alone or with a step of 1. Required for a new schedule; otherwise unchanged if omitted.  The macros `@hourly`, `@daily`, `@midnight`, `@weekly`, `@monthly`, `@yearly` and `@annually`, `?` in a day field, and ranges that wrap, such as `FRI-MON`, are accepted and returned as plain cron. The day of month can be `L` (the last day) or `L-2` (two days earlier). The day of week can be `1#2` (the second Monday) or `5L` (the last Friday).  */
     @param:JsonProperty("cron")
     @get:JsonProperty("cron")
@@ -66,13 +70,6 @@ data class UpdateScheduleRequest(
     val paused: kotlin.Boolean? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        cron: kotlin.String? = null,
-        timeZone: kotlin.String? = null,
-        job: EnqueueJobRequest? = null,
-        missedRuns: MissedRuns? = null,
-    ) : this(cron, timeZone, job, missedRuns, null)
+
+
 }

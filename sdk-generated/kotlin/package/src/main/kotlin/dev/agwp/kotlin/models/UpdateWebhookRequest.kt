@@ -38,7 +38,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param paused True pauses delivery, and false resumes it where it stopped.
  * @param after Continue delivery after this `seq`, 0 to 9007199254740991. A lower value replays events, 0 replays all retained events, and a higher value skips events. By default, a new webhook starts at the current end of the log.
  */
-data class UpdateWebhookRequest(
+
+
+data class UpdateWebhookRequest (
+
     /* The https URL that receives events, 1 to 2048 characters, without user information. The server must allow the host with `--webhook-host`. Private addresses and plain http are allowed only within a `--webhook-network`.  */
     @param:JsonProperty("url")
     @get:JsonProperty("url")
@@ -70,14 +73,6 @@ data class UpdateWebhookRequest(
     val after: kotlin.Long? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        url: kotlin.String? = null,
-        secret: kotlin.String? = null,
-        queue: kotlin.String? = null,
-        kinds: kotlin.String? = null,
-        paused: kotlin.Boolean? = null,
-    ) : this(url, secret, queue, kinds, paused, null)
+
+
 }

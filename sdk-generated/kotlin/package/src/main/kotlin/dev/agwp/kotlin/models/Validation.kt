@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param payload The input for the worker: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. Defaults to the empty object. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
  * @param maxAttempts How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
  */
-data class Validation(
+
+
+data class Validation (
+
     /* The destination queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. */
     @param:JsonProperty("queue")
     @get:JsonProperty("queue")
@@ -52,11 +55,6 @@ data class Validation(
     val maxAttempts: kotlin.Long? = null
 
 ) {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        queue: kotlin.String,
-        payload: kotlin.collections.Map<kotlin.String, kotlin.Any>? = null,
-    ) : this(queue, payload, null)
+
+
 }

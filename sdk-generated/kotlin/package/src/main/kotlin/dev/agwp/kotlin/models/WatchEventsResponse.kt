@@ -35,7 +35,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param events Up to 1,000 events, ordered by `seq`.
  * @param lastSeq The log position: how many events have been scanned or skipped. Pass this value as `after` to continue.
  */
-data class WatchEventsResponse(
+
+
+data class WatchEventsResponse (
+
     /* Up to 1,000 events, ordered by `seq`. */
     @param:JsonProperty("events")
     @get:JsonProperty("events")
@@ -46,4 +49,7 @@ data class WatchEventsResponse(
     @get:JsonProperty("last_seq")
     val lastSeq: kotlin.Long
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+
+
+}

@@ -41,7 +41,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param lastError The most recent delivery error. Absent while deliveries succeed.
  * @param nextAttemptAt The latest time at which delivery will be retried. Absent while deliveries succeed or the webhook is paused.
  */
-data class Webhook(
+
+
+data class Webhook (
+
     /* The name of the webhook. */
     @param:JsonProperty("webhook")
     @get:JsonProperty("webhook")
@@ -88,17 +91,6 @@ data class Webhook(
     val nextAttemptAt: java.time.OffsetDateTime? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
-    /** Provides the constructors of earlier releases, which had fewer fields, to Java code. */
-    @Suppress("OVERLOADS_WITHOUT_DEFAULT_ARGUMENTS")
-    @JvmOverloads
-    constructor(
-        webhook: kotlin.String,
-        url: kotlin.String,
-        paused: kotlin.Boolean,
-        after: kotlin.Long,
-        failures: kotlin.Int,
-        queue: kotlin.String? = null,
-        kinds: kotlin.String? = null,
-        lastError: kotlin.String? = null,
-    ) : this(webhook, url, paused, after, failures, queue, kinds, lastError, null)
+
+
 }

@@ -37,7 +37,10 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param lastSeenAt When the worker last contacted a replica. A waiting claim counts as contact. The value can be about 10 seconds old.
  * @param claims How many jobs the worker currently holds.
  */
-data class WorkerInfo(
+
+
+data class WorkerInfo (
+
     /* The principal of the worker's credential. */
     @param:JsonProperty("principal")
     @get:JsonProperty("principal")
@@ -63,4 +66,7 @@ data class WorkerInfo(
     @get:JsonProperty("claims")
     val claims: kotlin.Long
 
-) : dev.agwp.kotlin.Message<String, kotlin.Any>()
+) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
+
+
+}
