@@ -1,7 +1,10 @@
 package dev.agwp.kotlin
 
+import com.fasterxml.jackson.core.JsonFactory
+import com.fasterxml.jackson.core.JsonFactoryBuilder
 import com.fasterxml.jackson.core.JsonParseException
 import com.fasterxml.jackson.core.JsonProcessingException
+import com.fasterxml.jackson.core.StreamReadConstraints
 import com.fasterxml.jackson.core.json.JsonWriteFeature
 import com.fasterxml.jackson.databind.BeanDescription
 import com.fasterxml.jackson.databind.DeserializationFeature
@@ -36,12 +39,20 @@ import kotlin.uuid.Uuid
  */
 internal fun Map<String, Any?>.inPlainJson(field: String): Map<String, Any> =
   try {
-    OF_KOTLIN.readValue<Map<String, Any?>>(OF_KOTLIN.writeValueAsString(this)).withItsNulls()
+    PARSERS.createParser(OF_KOTLIN.writeValueAsString(this)).use { OF_KOTLIN.readValue<Map<String, Any?>>(it) }.withItsNulls()
   } catch (unreadable: JsonParseException) {
     throw IllegalArgumentException("the $field cannot be written as JSON, which has no NaN and no Infinity; give null or a text", unreadable)
   } catch (unwritable: JsonProcessingException) {
     throw IllegalArgumentException("the $field cannot be written as JSON: ${unwritable.message}", unwritable)
   }
+
+private const val PAYLOAD_BYTES_MAX = 256 * 1024
+
+/** Parses every payload that the server accepts. Jackson's defaults reject long keys, long numbers and many keys with one hash. */
+private val PARSERS = JsonFactoryBuilder()
+  .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+  .streamReadConstraints(StreamReadConstraints.builder().maxNumberLength(PAYLOAD_BYTES_MAX).maxNameLength(PAYLOAD_BYTES_MAX).build())
+  .build()
 
 @OptIn(ExperimentalUuidApi::class)
 private val OF_KOTLIN = jacksonMapperBuilder { enable(KotlinFeature.KotlinPropertyNameAsImplicitName) }
