@@ -11,5 +11,5 @@
 // and [agwp.dev/go/fencingguard] checks fencing tokens in your own database.
 package agwp
 
-// Version is the release of this SDK.
+// Version is the version of this module, which differs from that of the AGWP release; see the README.
 const Version = "1.11.0-dev.0"

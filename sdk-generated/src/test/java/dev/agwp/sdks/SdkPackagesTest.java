@@ -87,9 +87,17 @@ final class SdkPackagesTest {
 
   @Test
   void a_development_version_has_the_form_that_its_package_manager_orders_before_the_release() {
-    assertThat(sdks()).extracting(sdk -> sdk.language() + " " + sdk.version("3.4.0-SNAPSHOT"))
-        .containsExactly("go 3.4.0-dev.0", "kotlin 3.4.0-SNAPSHOT", "python 3.4.0.dev0", "rust 3.4.0-dev.0", "typescript 3.4.0-dev.0");
-    assertThat(sdks()).extracting(sdk -> sdk.version("3.4.0")).containsOnly("3.4.0");
+    List<SdkFolder> withProductVersion = sdks().stream().filter(sdk -> !sdk.language().equals("go")).toList();
+
+    assertThat(withProductVersion).extracting(sdk -> sdk.language() + " " + sdk.version("3.4.0-SNAPSHOT"))
+        .containsExactly("kotlin 3.4.0-SNAPSHOT", "python 3.4.0.dev0", "rust 3.4.0-dev.0", "typescript 3.4.0-dev.0");
+    assertThat(withProductVersion).extracting(sdk -> sdk.version("3.4.0")).containsOnly("3.4.0");
+  }
+
+  @Test
+  void go_module_has_a_version_1_of_its_own() {
+    assertThat(sdks()).filteredOn(sdk -> sdk.language().equals("go")).extracting(sdk -> sdk.version(VERSION)).singleElement().asString()
+        .matches("1\\.\\d+\\.\\d+(-dev\\.0)?");
   }
 
   private static void assumeTool(SdkFolder sdk) {

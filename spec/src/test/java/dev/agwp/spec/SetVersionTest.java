@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code spec/set-version}, on a copy of the files that have the version of today. */
@@ -24,8 +25,10 @@ final class SetVersionTest {
   private static final String TODAY = Contract.load().version();
   private static final String TODAY_IN_MAVEN = TODAY.replace("-dev.0", "-SNAPSHOT");
   private static final String TODAY_IN_PYTHON = TODAY.replace("-dev.0", ".dev0");
-  private static final String NEXT = "99.88.77";
+  private static final String NEXT = "2.88.77";
   private static final Path SCRIPT = Path.of("spec/set-version");
+  private static final Path GO_DOC = Path.of("sdk-generated/go/package/doc.go");
+  private static final Path GO_SBOM = Path.of("sdk-generated/go/package/internal/tools/sbom.cdx.json");
   /** What tells of releases that were, and is right for ever. */
   private static final Pattern HISTORY = Pattern.compile("spec/released/.*|spec/CHANGELOG\\.md|.*/results/.*|.*\\.(pb|png)");
   /** A version that is declared within three lines of our name, or is in the name of a package of ours. */
@@ -41,7 +44,7 @@ final class SetVersionTest {
   void copyTheFiles() throws IOException {
     Command.installed("perl", "perl");
     files = Repository.files().stream().filter(file -> !HISTORY.matcher(file.toString()).matches())
-        .filter(file -> file.equals(SCRIPT) || Repository.read(file).contains(TODAY.replace("-dev.0", ""))).toList();
+        .filter(file -> List.of(SCRIPT, GO_DOC, GO_SBOM).contains(file) || Repository.read(file).contains(TODAY.replace("-dev.0", ""))).toList();
     for (Path file : files) {
       Files.createDirectories(copy.resolve(file).getParent());
       Files.copy(Repository.ROOT.resolve(file), copy.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
@@ -80,7 +83,6 @@ final class SetVersionTest {
     assertThat(copy.resolve("server/pom.xml")).content().contains("<version>" + NEXT + "-SNAPSHOT<");
     assertThat(copy.resolve("spec/openapi.yaml")).content().contains("\n  version: " + NEXT + "-dev.0\n");
     assertThat(copy.resolve("sdk-generated/python/package/agwp/__init__.py")).content().contains("__version__: str = \"" + NEXT + ".dev0\"");
-    assertThat(copy.resolve("sdk-generated/go/package/doc.go")).content().contains("Version = \"" + NEXT + "-dev.0\"");
 
     setVersion(NEXT).orThrow();
 
@@ -102,6 +104,34 @@ final class SetVersionTest {
     assertThat(refused.status()).isEqualTo(2);
     assertThat(refused.output()).contains("MAJOR.MINOR.PATCH");
     assertThat(copy.resolve("pom.xml")).hasSameBinaryContentAs(Repository.ROOT.resolve("pom.xml"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2.0.0, 1.11.0", "2.0.3, 1.11.3", "2.10.1-dev, 1.21.1-dev.0"})
+  void go_module_keeps_major_version_1(String product, String module) {
+    setVersion(product).orThrow();
+
+    assertThat(copy.resolve(GO_DOC)).content().contains("Version = \"" + module + "\"");
+    assertThat(copy.resolve(GO_SBOM)).content().contains("\"version\": \"" + module + "\"", "\"purl\": \"pkg:golang/agwp.dev/go@v" + module + "\"");
+  }
+
+  @Test
+  void committed_go_module_version_matches_the_product_version() {
+    setVersion(TODAY.replace("-dev.0", "-dev")).orThrow();
+
+    assertThat(copy.resolve(GO_DOC)).hasSameTextualContentAs(Repository.ROOT.resolve(GO_DOC));
+    assertThat(copy.resolve(GO_SBOM)).hasSameTextualContentAs(Repository.ROOT.resolve(GO_SBOM));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1.11.0", "3.0.0-dev", "20.0.0"})
+  void major_version_without_a_go_mapping_changes_nothing(String version) {
+    Finished rejected = setVersion(version);
+
+    assertThat(rejected.status()).isEqualTo(2);
+    assertThat(rejected.output()).contains("maps to no version of the Go module");
+    assertThat(copy.resolve("pom.xml")).hasSameBinaryContentAs(Repository.ROOT.resolve("pom.xml"));
+    assertThat(copy.resolve("spec/openapi.yaml")).hasContent(Contract.load().yaml());
   }
 
   private Finished setVersion(String version) {
