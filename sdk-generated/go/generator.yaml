@@ -17,7 +17,7 @@ typeMappings:
   long: uint64
   # Encoded as base64 by encoding/json.
   ByteArray: "[]byte"
-# Their own names were released with bare lists for arguments and answers, which can gain no field: see package/released.go.
+# The methods with the plain names accept and return slices: see package/batch.go.
 operationIdNameMappings:
   enqueueJobs: EnqueueJobsWith
   heartbeatJobs: HeartbeatJobsWith

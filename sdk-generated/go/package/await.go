@@ -27,7 +27,7 @@ func (c *Client) AwaitJob(ctx context.Context, jobID string, timeout time.Durati
 		if err != nil || job.FinishedAt != nil || wait == 0 {
 			return job, err
 		}
-		// A server before 1.7.0 does not wait.
+		// A server may respond early, for example when it shuts down. Pause, so that this loop does not spin.
 		if time.Since(sent) < wait {
 			sleep(ctx, min(time.Second, time.Until(deadline)))
 		}

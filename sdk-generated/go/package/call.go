@@ -16,6 +16,8 @@ import (
 
 // operation is a call as the generated methods describe it (ADR-0042).
 type operation struct {
+	// The operationId of the contract.
+	id     string
 	method string
 	path   string
 	query  any
@@ -41,11 +43,7 @@ func call[T any](ctx context.Context, t *transport, op operation) (*T, error) {
 	if err != nil {
 		return nil, err
 	}
-	response, err := read[T](t, body)
-	if err == nil {
-		t.checkEcho(op.body, response)
-	}
-	return response, err
+	return read[T](t, body)
 }
 
 func callForBytes(ctx context.Context, t *transport, op operation) ([]byte, error) {

@@ -7,7 +7,7 @@ import (
 )
 
 // WithIdempotentEnqueue gives each enqueued job a random RequestId, unless the job has one, and therefore retries an enqueue after a lost
-// response. Every replica of the server must run 1.10.0 or later; an older one would create the job again.
+// response.
 func WithIdempotentEnqueue() ClientOption {
 	return func(options *clientOptions) { options.idempotentEnqueue = true }
 }
@@ -57,40 +57,4 @@ func checkKeys(body any) error {
 		}
 	}
 	return nil
-}
-
-// checkEcho warns if a job of the response lacks a field of its request.
-func (t *transport) checkEcho(body, response any) {
-	var jobs []Job
-	switch message := response.(type) {
-	case *Job:
-		jobs = []Job{*message}
-	case *EnqueueJobsResponse:
-		jobs = message.Jobs
-	}
-	requests := jobsIn(body)
-	for i := range min(len(requests), len(jobs)) {
-		if field := ignoredField(requests[i], jobs[i]); field != "" {
-			t.ignored.warn(fmt.Sprintf("agwp: the server ignored the %s of job %s; upgrade every replica to 1.10.0 or later", field, jobs[i].JobId))
-		}
-	}
-}
-
-func ignoredField(request EnqueueJobRequest, job Job) string {
-	switch {
-	case request.UniqueKey != nil:
-		// The response may be an existing job that has other fields.
-		return ""
-	case request.Type != nil && job.Type == nil:
-		return "type"
-	case request.RequestId != nil && job.RequestId == nil:
-		return "request_id"
-	case request.SequenceKey != nil && job.SequenceKey == nil:
-		return "sequence_key"
-	case request.StartBy != nil && job.StartBy == nil:
-		return "start_by"
-	case request.DelaySeconds != nil && job.DelaySeconds == nil:
-		return "delay_seconds"
-	}
-	return ""
 }

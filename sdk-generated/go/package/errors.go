@@ -14,7 +14,8 @@ type Error struct {
 	// Code is the kind of problem, for example [CodeInvalidArgument]; [CodeUnavailable] when no answer came.
 	Code string `json:"code"`
 	// Reason says why a call on a job, a lease or an integration was refused, for example [ReasonStaleFencingToken]; any call can have
-	// [ReasonSlowBody]. It is empty where none of them is why, and from servers before release 1.2.0.
+	// [ReasonSlowBody]. It is empty where none of them is why.
+	// It is "server_too_old", with status 501, if the SDK detects that the server is too old for the call.
 	Reason string `json:"reason,omitempty"`
 	// Status is the HTTP status, 400 to 599; 0 when no answer came, and 200 for one call of many, which is refused within an answer.
 	Status int `json:"-"`
@@ -89,13 +90,13 @@ func (e *NoAnswerError) Unwrap() error {
 	return e.failure
 }
 
-// UnfencedServerError ends a worker that requires fencing and met a server that does not say it checks fencing tokens: one before release
-// 1.2.0. The jobs it gave were handed back. Upgrade the servers, all of them, before the workers require it.
+// UnfencedServerError ends a worker that requires fencing and met a server that does not say it checks fencing tokens. The jobs
+// it gave were handed back. Upgrade the servers, all of them, before the workers require it.
 type UnfencedServerError struct{}
 
 // Error says what to do.
 func (e *UnfencedServerError) Error() string {
-	return "agwp: the server does not say that it checks fencing tokens (fencing_enforced), as servers do from release 1.2.0 on; " +
+	return "agwp: the server does not say that it checks fencing tokens (fencing_enforced); " +
 		"what it gave was handed back. Upgrade the server, or work without WithRequireFencing"
 }
 
@@ -114,7 +115,7 @@ func noAnswer(detail string, cause error) error {
 // has too much to do.
 func mayPass(err error) bool {
 	var failed *Error
-	if !errors.As(err, &failed) {
+	if !errors.As(err, &failed) || failed.Reason == reasonServerTooOld {
 		return false
 	}
 	return failed.Status == 0 || failed.Status >= 500 || failed.Status == http.StatusTooManyRequests || failed.Status == http.StatusRequestTimeout ||

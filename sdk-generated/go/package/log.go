@@ -229,7 +229,7 @@ func (u *logUploader) send(ctx context.Context, offset int64, data []byte) bool 
 		}
 		u.abort()
 		var lost *LostClaimError
-		if !errors.As(err, &lost) && !isOfNoOperation(err) {
+		if !errors.As(err, &lost) {
 			slog.Warn("agwp: the server rejected the log, so further output is discarded", "job_id", u.claim.job.JobId, "error", err)
 		}
 		break

@@ -87,14 +87,6 @@ func TestInvalidAndDuplicateTypeNamesAreRejected(t *testing.T) {
 		any(`agwp: queue "invoices" already has a handler for the type invoice.send`))
 }
 
-func TestClientWarnsIfTheServerIgnoresTheType(t *testing.T) {
-	warnings, old := captureWarnings(t), aStub(t, answers(http.StatusCreated, `{"job_id": "j"}`))
-
-	must(sendInvoice.Enqueue(context.Background(), aClient(t, old.address), invoice{}))(t)
-
-	equal(t, "warnings", strings.Count(warnings.String(), "the server ignored the type of job j;"), 1)
-}
-
 func TestChildrenInAUnitTestHaveTheirTypeAndResult(t *testing.T) {
 	child := agwp.Returning[int](sendInvoice)
 	steps := agwptest.Steps{Child: func(agwp.EnqueueJobRequest) agwp.Outcome { return must(child.Passed("", 3))(t) }}

@@ -22,6 +22,7 @@ or one of these:
 */
 func (c *Client) GetPermissions(ctx context.Context) (*Permissions, error) {
 	return call[Permissions](ctx, c.transport, operation{
+		id:     "getPermissions",
 		method: http.MethodGet,
 		path:   pathOf("/v1/permissions"),
 	})
@@ -53,6 +54,7 @@ or one of these:
 */
 func (c *Client) AppendJobArtifact(ctx context.Context, jobId string, request AppendJobArtifactRequest) (*AppendJobArtifactResponse, error) {
 	return call[AppendJobArtifactResponse](ctx, c.transport, operation{
+		id:           "appendJobArtifact",
 		method:       http.MethodPost,
 		path:         pathOf("/v1/jobs/{job_id}/artifacts", jobId),
 		body:         request.toSend(),
@@ -79,6 +81,7 @@ or one of these:
 */
 func (c *Client) GetDependencyArtifact(ctx context.Context, jobId string, request GetDependencyArtifactRequest) (*ArtifactChunk, error) {
 	return call[ArtifactChunk](ctx, c.transport, operation{
+		id:           "getDependencyArtifact",
 		method:       http.MethodPost,
 		path:         pathOf("/v1/jobs/{job_id}/dependency-artifacts/content", jobId),
 		body:         request.toSend(),
@@ -117,6 +120,7 @@ func (c *Client) GetJobArtifact(ctx context.Context, jobId string) (*ArtifactChu
 // GetJobArtifactWith is [Client.GetJobArtifact] with query parameters.
 func (c *Client) GetJobArtifactWith(ctx context.Context, jobId string, query GetJobArtifactQuery) (*ArtifactChunk, error) {
 	return call[ArtifactChunk](ctx, c.transport, operation{
+		id:     "getJobArtifact",
 		method: http.MethodGet,
 		path:   pathOf("/v1/jobs/{job_id}/artifacts/content", jobId),
 		query:  query,
@@ -143,6 +147,7 @@ or one of these:
 */
 func (c *Client) ListDependencyArtifacts(ctx context.Context, jobId string, request ListDependencyArtifactsRequest) (*DependencyArtifacts, error) {
 	return call[DependencyArtifacts](ctx, c.transport, operation{
+		id:           "listDependencyArtifacts",
 		method:       http.MethodPost,
 		path:         pathOf("/v1/jobs/{job_id}/dependency-artifacts", jobId),
 		body:         request.toSend(),
@@ -175,6 +180,7 @@ or one of these:
 */
 func (c *Client) ListJobArtifacts(ctx context.Context, jobId string, query ListJobArtifactsQuery) (*ListJobArtifactsResponse, error) {
 	return call[ListJobArtifactsResponse](ctx, c.transport, operation{
+		id:     "listJobArtifacts",
 		method: http.MethodGet,
 		path:   pathOf("/v1/jobs/{job_id}/artifacts", jobId),
 		query:  query,
@@ -187,6 +193,7 @@ func (c *Client) ListJobArtifactsAll(ctx context.Context, jobId string, query Li
 	page := paging{next: "next_page_token", parameter: "page_token"}
 	items := func(answer *ListJobArtifactsResponse) []Artifact { return answer.Artifacts }
 	return all(ctx, c.transport, operation{
+		id:     "listJobArtifacts",
 		method: http.MethodGet,
 		path:   pathOf("/v1/jobs/{job_id}/artifacts", jobId),
 		query:  query,
@@ -207,6 +214,7 @@ or one of these:
 */
 func (c *Client) GetAuditHead(ctx context.Context) (*AuditHead, error) {
 	return call[AuditHead](ctx, c.transport, operation{
+		id:     "getAuditHead",
 		method: http.MethodGet,
 		path:   pathOf("/v1/audit/head"),
 	})
@@ -241,6 +249,7 @@ or one of these:
 */
 func (c *Client) ListAuditEvents(ctx context.Context, query ListAuditEventsQuery) (*ListAuditEventsResponse, error) {
 	return call[ListAuditEventsResponse](ctx, c.transport, operation{
+		id:     "listAuditEvents",
 		method: http.MethodGet,
 		path:   pathOf("/v1/audit/events"),
 		query:  query,
@@ -253,6 +262,7 @@ func (c *Client) ListAuditEventsAll(ctx context.Context, query ListAuditEventsQu
 	page := paging{next: "events.seq", parameter: "after"}
 	items := func(answer *ListAuditEventsResponse) []AuditEvent { return answer.Events }
 	return all(ctx, c.transport, operation{
+		id:     "listAuditEvents",
 		method: http.MethodGet,
 		path:   pathOf("/v1/audit/events"),
 		query:  query,
@@ -303,6 +313,7 @@ func (c *Client) WatchEvents(ctx context.Context) (*WatchEventsResponse, error) 
 // WatchEventsWith is [Client.WatchEvents] with query parameters.
 func (c *Client) WatchEventsWith(ctx context.Context, query WatchEventsQuery) (*WatchEventsResponse, error) {
 	return call[WatchEventsResponse](ctx, c.transport, operation{
+		id:          "watchEvents",
 		method:      http.MethodGet,
 		path:        pathOf("/v1/events"),
 		query:       query,
@@ -331,6 +342,7 @@ or one of these:
 */
 func (c *Client) CreateGate(ctx context.Context, request CreateGateRequest) (*CreateGateResponse, error) {
 	return call[CreateGateResponse](ctx, c.transport, operation{
+		id:           "createGate",
 		method:       http.MethodPost,
 		path:         pathOf("/v1/gates"),
 		body:         request.toSend(),
@@ -355,6 +367,7 @@ or one of these:
 */
 func (c *Client) GetGate(ctx context.Context, gateId string) (*Gate, error) {
 	return call[Gate](ctx, c.transport, operation{
+		id:     "getGate",
 		method: http.MethodGet,
 		path:   pathOf("/v1/gates/{gate_id}", gateId),
 	})
@@ -394,6 +407,7 @@ or one of these:
 */
 func (c *Client) ListGates(ctx context.Context, query ListGatesQuery) (*ListGatesResponse, error) {
 	return call[ListGatesResponse](ctx, c.transport, operation{
+		id:     "listGates",
 		method: http.MethodGet,
 		path:   pathOf("/v1/gates"),
 		query:  query,
@@ -406,6 +420,7 @@ func (c *Client) ListGatesAll(ctx context.Context, query ListGatesQuery) iter.Se
 	page := paging{next: "next_page_token", parameter: "page_token"}
 	items := func(answer *ListGatesResponse) []Gate { return answer.Gates }
 	return all(ctx, c.transport, operation{
+		id:     "listGates",
 		method: http.MethodGet,
 		path:   pathOf("/v1/gates"),
 		query:  query,
@@ -428,6 +443,7 @@ or one of these:
 */
 func (c *Client) GetIntegration(ctx context.Context, integrationId string) (*Integration, error) {
 	return call[Integration](ctx, c.transport, operation{
+		id:     "getIntegration",
 		method: http.MethodGet,
 		path:   pathOf("/v1/integrations/{integration_id}", integrationId),
 	})
@@ -468,6 +484,7 @@ or one of these:
 */
 func (c *Client) Integrate(ctx context.Context, request IntegrateRequest) (*Integration, error) {
 	return call[Integration](ctx, c.transport, operation{
+		id:           "integrate",
 		method:       http.MethodPost,
 		path:         pathOf("/v1/integrations"),
 		body:         request.toSend(),
@@ -499,6 +516,7 @@ or one of these:
 */
 func (c *Client) ListIntegrations(ctx context.Context, query ListIntegrationsQuery) (*ListIntegrationsResponse, error) {
 	return call[ListIntegrationsResponse](ctx, c.transport, operation{
+		id:     "listIntegrations",
 		method: http.MethodGet,
 		path:   pathOf("/v1/integrations"),
 		query:  query,
@@ -511,6 +529,7 @@ func (c *Client) ListIntegrationsAll(ctx context.Context, query ListIntegrations
 	page := paging{next: "next_page_token", parameter: "page_token"}
 	items := func(answer *ListIntegrationsResponse) []Integration { return answer.Integrations }
 	return all(ctx, c.transport, operation{
+		id:     "listIntegrations",
 		method: http.MethodGet,
 		path:   pathOf("/v1/integrations"),
 		query:  query,
@@ -539,6 +558,7 @@ or one of these:
 */
 func (c *Client) ChangeJobs(ctx context.Context, request ChangeJobsRequest) (*JobChange, error) {
 	return call[JobChange](ctx, c.transport, operation{
+		id:         "changeJobs",
 		method:     http.MethodPost,
 		path:       pathOf("/v1/job-changes"),
 		body:       request.toSend(),
@@ -562,6 +582,7 @@ or one of these:
 */
 func (c *Client) GetJobChange(ctx context.Context, jobChangeId string) (*JobChange, error) {
 	return call[JobChange](ctx, c.transport, operation{
+		id:     "getJobChange",
 		method: http.MethodGet,
 		path:   pathOf("/v1/job-changes/{job_change_id}", jobChangeId),
 	})
@@ -584,6 +605,7 @@ or one of these:
 */
 func (c *Client) StopJobChange(ctx context.Context, jobChangeId string) (*JobChange, error) {
 	return call[JobChange](ctx, c.transport, operation{
+		id:           "stopJobChange",
 		method:       http.MethodPost,
 		path:         pathOf("/v1/job-changes/{job_change_id}/stop", jobChangeId),
 		repeatAlways: true,
@@ -609,6 +631,7 @@ or one of these:
 */
 func (c *Client) CancelJob(ctx context.Context, jobId string) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{
+		id:           "cancelJob",
 		method:       http.MethodPost,
 		path:         pathOf("/v1/jobs/{job_id}/cancel", jobId),
 		repeatAlways: true,
@@ -640,6 +663,7 @@ or one of these:
 */
 func (c *Client) ClaimJob(ctx context.Context, request ClaimJobRequest) (*ClaimJobResponse, error) {
 	return call[ClaimJobResponse](ctx, c.transport, operation{
+		id:           "claimJob",
 		method:       http.MethodPost,
 		path:         pathOf("/v1/jobs/claim"),
 		body:         request.toSend(),
@@ -681,6 +705,7 @@ or one of these:
 */
 func (c *Client) CompleteJob(ctx context.Context, jobId string, request CompleteJobRequest) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{
+		id:         "completeJob",
 		method:     http.MethodPost,
 		path:       pathOf("/v1/jobs/{job_id}/complete", jobId),
 		body:       request.toSend(),
@@ -712,6 +737,7 @@ or one of these:
 */
 func (c *Client) CompleteJobsWith(ctx context.Context, request CompleteJobsRequest) (*JobResults, error) {
 	return call[JobResults](ctx, c.transport, operation{
+		id:         "completeJobs",
 		method:     http.MethodPost,
 		path:       pathOf("/v1/jobs/complete"),
 		body:       request.toSend(),
@@ -780,6 +806,7 @@ or one of these:
 */
 func (c *Client) CountJobs(ctx context.Context, query CountJobsQuery) (*CountJobsResponse, error) {
 	return call[CountJobsResponse](ctx, c.transport, operation{
+		id:     "countJobs",
 		method: http.MethodGet,
 		path:   pathOf("/v1/job-counts"),
 		query:  query,
@@ -792,6 +819,7 @@ func (c *Client) CountJobsAll(ctx context.Context, query CountJobsQuery) iter.Se
 	page := paging{next: "next_page_token", parameter: "page_token"}
 	items := func(answer *CountJobsResponse) []JobGroup { return answer.Groups }
 	return all(ctx, c.transport, operation{
+		id:     "countJobs",
 		method: http.MethodGet,
 		path:   pathOf("/v1/job-counts"),
 		query:  query,
@@ -826,6 +854,7 @@ or one of these:
 */
 func (c *Client) EnqueueJob(ctx context.Context, request EnqueueJobRequest) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{
+		id:         "enqueueJob",
 		method:     http.MethodPost,
 		path:       pathOf("/v1/jobs"),
 		body:       request.toSend(),
@@ -860,6 +889,7 @@ or one of these:
 */
 func (c *Client) EnqueueJobsWith(ctx context.Context, request EnqueueJobsRequest) (*EnqueueJobsResponse, error) {
 	return call[EnqueueJobsResponse](ctx, c.transport, operation{
+		id:         "enqueueJobs",
 		method:     http.MethodPost,
 		path:       pathOf("/v1/jobs/batch"),
 		body:       request.toSend(),
@@ -887,6 +917,7 @@ or one of these:
 */
 func (c *Client) FailJob(ctx context.Context, jobId string, request FailJobRequest) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{
+		id:       "failJob",
 		method:   http.MethodPost,
 		path:     pathOf("/v1/jobs/{job_id}/fail", jobId),
 		body:     request.toSend(),
@@ -911,6 +942,7 @@ or one of these:
 */
 func (c *Client) FailJobsWith(ctx context.Context, request FailJobsRequest) (*JobResults, error) {
 	return call[JobResults](ctx, c.transport, operation{
+		id:     "failJobs",
 		method: http.MethodPost,
 		path:   pathOf("/v1/jobs/fail"),
 		body:   request.toSend(),
@@ -934,6 +966,7 @@ or one of these:
 */
 func (c *Client) GetAttestation(ctx context.Context, jobId string) ([]byte, error) {
 	return callForBytes(ctx, c.transport, operation{
+		id:     "getAttestation",
 		method: http.MethodGet,
 		path:   pathOf("/v1/jobs/{job_id}/attestation", jobId),
 	})
@@ -968,6 +1001,7 @@ func (c *Client) GetJob(ctx context.Context, jobId string) (*Job, error) {
 // GetJobWith is [Client.GetJob] with query parameters.
 func (c *Client) GetJobWith(ctx context.Context, jobId string, query GetJobQuery) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{
+		id:          "getJob",
 		method:      http.MethodGet,
 		path:        pathOf("/v1/jobs/{job_id}", jobId),
 		query:       query,
@@ -997,6 +1031,7 @@ or one of these:
 */
 func (c *Client) HeartbeatJob(ctx context.Context, jobId string, request HeartbeatJobRequest) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{
+		id:           "heartbeatJob",
 		method:       http.MethodPost,
 		path:         pathOf("/v1/jobs/{job_id}/heartbeat", jobId),
 		body:         request.toSend(),
@@ -1022,6 +1057,7 @@ or one of these:
 */
 func (c *Client) HeartbeatJobsWith(ctx context.Context, request HeartbeatJobsRequest) (*JobResults, error) {
 	return call[JobResults](ctx, c.transport, operation{
+		id:           "heartbeatJobs",
 		method:       http.MethodPost,
 		path:         pathOf("/v1/jobs/heartbeat"),
 		body:         request.toSend(),
@@ -1054,6 +1090,7 @@ or one of these:
 */
 func (c *Client) ListDependencies(ctx context.Context, jobId string, query ListDependenciesQuery) (*ListJobsResponse, error) {
 	return call[ListJobsResponse](ctx, c.transport, operation{
+		id:     "listDependencies",
 		method: http.MethodGet,
 		path:   pathOf("/v1/jobs/{job_id}/dependencies", jobId),
 		query:  query,
@@ -1066,6 +1103,7 @@ func (c *Client) ListDependenciesAll(ctx context.Context, jobId string, query Li
 	page := paging{next: "next_page_token", parameter: "page_token"}
 	items := func(answer *ListJobsResponse) []Job { return answer.Jobs }
 	return all(ctx, c.transport, operation{
+		id:     "listDependencies",
 		method: http.MethodGet,
 		path:   pathOf("/v1/jobs/{job_id}/dependencies", jobId),
 		query:  query,
@@ -1097,6 +1135,7 @@ or one of these:
 */
 func (c *Client) ListDependents(ctx context.Context, jobId string, query ListDependentsQuery) (*ListJobsResponse, error) {
 	return call[ListJobsResponse](ctx, c.transport, operation{
+		id:     "listDependents",
 		method: http.MethodGet,
 		path:   pathOf("/v1/jobs/{job_id}/dependents", jobId),
 		query:  query,
@@ -1109,6 +1148,7 @@ func (c *Client) ListDependentsAll(ctx context.Context, jobId string, query List
 	page := paging{next: "next_page_token", parameter: "page_token"}
 	items := func(answer *ListJobsResponse) []Job { return answer.Jobs }
 	return all(ctx, c.transport, operation{
+		id:     "listDependents",
 		method: http.MethodGet,
 		path:   pathOf("/v1/jobs/{job_id}/dependents", jobId),
 		query:  query,
@@ -1180,6 +1220,7 @@ or one of these:
 */
 func (c *Client) ListJobs(ctx context.Context, query ListJobsQuery) (*ListJobsResponse, error) {
 	return call[ListJobsResponse](ctx, c.transport, operation{
+		id:     "listJobs",
 		method: http.MethodGet,
 		path:   pathOf("/v1/jobs"),
 		query:  query,
@@ -1192,6 +1233,7 @@ func (c *Client) ListJobsAll(ctx context.Context, query ListJobsQuery) iter.Seq2
 	page := paging{next: "next_page_token", parameter: "page_token"}
 	items := func(answer *ListJobsResponse) []Job { return answer.Jobs }
 	return all(ctx, c.transport, operation{
+		id:     "listJobs",
 		method: http.MethodGet,
 		path:   pathOf("/v1/jobs"),
 		query:  query,
@@ -1218,6 +1260,7 @@ or one of these:
 */
 func (c *Client) ReleaseJob(ctx context.Context, jobId string, request ReleaseJobRequest) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{
+		id:       "releaseJob",
 		method:   http.MethodPost,
 		path:     pathOf("/v1/jobs/{job_id}/release", jobId),
 		body:     request.toSend(),
@@ -1255,6 +1298,7 @@ or one of these:
 */
 func (c *Client) RerunJob(ctx context.Context, jobId string) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{
+		id:     "rerunJob",
 		method: http.MethodPost,
 		path:   pathOf("/v1/jobs/{job_id}/rerun", jobId),
 	})
@@ -1288,6 +1332,7 @@ or one of these:
 */
 func (c *Client) RetryJob(ctx context.Context, jobId string) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{
+		id:     "retryJob",
 		method: http.MethodPost,
 		path:   pathOf("/v1/jobs/{job_id}/retry", jobId),
 	})
@@ -1326,6 +1371,7 @@ or one of these:
 */
 func (c *Client) AcquireLease(ctx context.Context, request AcquireLeaseRequest) (*Lease, error) {
 	return call[Lease](ctx, c.transport, operation{
+		id:           "acquireLease",
 		method:       http.MethodPost,
 		path:         pathOf("/v1/leases"),
 		body:         request.toSend(),
@@ -1358,6 +1404,7 @@ or one of these:
 */
 func (c *Client) ListLeases(ctx context.Context, query ListLeasesQuery) (*ListLeasesResponse, error) {
 	return call[ListLeasesResponse](ctx, c.transport, operation{
+		id:     "listLeases",
 		method: http.MethodGet,
 		path:   pathOf("/v1/leases"),
 		query:  query,
@@ -1370,6 +1417,7 @@ func (c *Client) ListLeasesAll(ctx context.Context, query ListLeasesQuery) iter.
 	page := paging{next: "next_page_token", parameter: "page_token"}
 	items := func(answer *ListLeasesResponse) []Lease { return answer.Leases }
 	return all(ctx, c.transport, operation{
+		id:     "listLeases",
 		method: http.MethodGet,
 		path:   pathOf("/v1/leases"),
 		query:  query,
@@ -1395,6 +1443,7 @@ or one of these:
 */
 func (c *Client) ReleaseLease(ctx context.Context, leaseId string, request ReleaseLeaseRequest) (*Lease, error) {
 	return call[Lease](ctx, c.transport, operation{
+		id:           "releaseLease",
 		method:       http.MethodPost,
 		path:         pathOf("/v1/leases/{lease_id}/release", leaseId),
 		body:         request.toSend(),
@@ -1422,6 +1471,7 @@ or one of these:
 */
 func (c *Client) RenewLease(ctx context.Context, leaseId string, request RenewLeaseRequest) (*Lease, error) {
 	return call[Lease](ctx, c.transport, operation{
+		id:           "renewLease",
 		method:       http.MethodPost,
 		path:         pathOf("/v1/leases/{lease_id}/renew", leaseId),
 		body:         request.toSend(),
@@ -1454,6 +1504,7 @@ or one of these:
 */
 func (c *Client) AppendJobLog(ctx context.Context, jobId string, request AppendJobLogRequest) (*AppendJobLogResponse, error) {
 	return call[AppendJobLogResponse](ctx, c.transport, operation{
+		id:           "appendJobLog",
 		method:       http.MethodPost,
 		path:         pathOf("/v1/jobs/{job_id}/log", jobId),
 		body:         request.toSend(),
@@ -1498,6 +1549,7 @@ func (c *Client) GetJobLog(ctx context.Context, jobId string) (*JobLog, error) {
 // GetJobLogWith is [Client.GetJobLog] with query parameters.
 func (c *Client) GetJobLogWith(ctx context.Context, jobId string, query GetJobLogQuery) (*JobLog, error) {
 	return call[JobLog](ctx, c.transport, operation{
+		id:          "getJobLog",
 		method:      http.MethodGet,
 		path:        pathOf("/v1/jobs/{job_id}/log", jobId),
 		query:       query,
@@ -1522,6 +1574,7 @@ or one of these:
 */
 func (c *Client) GetQueue(ctx context.Context, queue string) (*Queue, error) {
 	return call[Queue](ctx, c.transport, operation{
+		id:     "getQueue",
 		method: http.MethodGet,
 		path:   pathOf("/v1/queues/{queue}", queue),
 	})
@@ -1554,6 +1607,7 @@ func (c *Client) GetQueueHistory(ctx context.Context) (*QueueHistory, error) {
 // GetQueueHistoryWith is [Client.GetQueueHistory] with query parameters.
 func (c *Client) GetQueueHistoryWith(ctx context.Context, query GetQueueHistoryQuery) (*QueueHistory, error) {
 	return call[QueueHistory](ctx, c.transport, operation{
+		id:     "getQueueHistory",
 		method: http.MethodGet,
 		path:   pathOf("/v1/queue-history"),
 		query:  query,
@@ -1581,6 +1635,7 @@ or one of these:
 */
 func (c *Client) ListQueues(ctx context.Context, query ListQueuesQuery) (*ListQueuesResponse, error) {
 	return call[ListQueuesResponse](ctx, c.transport, operation{
+		id:     "listQueues",
 		method: http.MethodGet,
 		path:   pathOf("/v1/queues"),
 		query:  query,
@@ -1593,6 +1648,7 @@ func (c *Client) ListQueuesAll(ctx context.Context, query ListQueuesQuery) iter.
 	page := paging{next: "next_page_token", parameter: "page_token"}
 	items := func(answer *ListQueuesResponse) []Queue { return answer.Queues }
 	return all(ctx, c.transport, operation{
+		id:     "listQueues",
 		method: http.MethodGet,
 		path:   pathOf("/v1/queues"),
 		query:  query,
@@ -1623,6 +1679,7 @@ or one of these:
 */
 func (c *Client) UpdateQueue(ctx context.Context, queue string, request UpdateQueueRequest) (*Queue, error) {
 	return call[Queue](ctx, c.transport, operation{
+		id:           "updateQueue",
 		method:       http.MethodPatch,
 		path:         pathOf("/v1/queues/{queue}", queue),
 		body:         request.toSend(),
@@ -1651,6 +1708,7 @@ or one of these:
 */
 func (c *Client) FindReusableResults(ctx context.Context, request FindReusableResultsRequest) (*FindReusableResultsResponse, error) {
 	return call[FindReusableResultsResponse](ctx, c.transport, operation{
+		id:           "findReusableResults",
 		method:       http.MethodPost,
 		path:         pathOf("/v1/reusable-results/find"),
 		body:         request.toSend(),
@@ -1674,6 +1732,7 @@ or one of these:
 */
 func (c *Client) GetSchedule(ctx context.Context, schedule string) (*Schedule, error) {
 	return call[Schedule](ctx, c.transport, operation{
+		id:     "getSchedule",
 		method: http.MethodGet,
 		path:   pathOf("/v1/schedules/{schedule}", schedule),
 	})
@@ -1700,6 +1759,7 @@ or one of these:
 */
 func (c *Client) ListSchedules(ctx context.Context, query ListSchedulesQuery) (*ListSchedulesResponse, error) {
 	return call[ListSchedulesResponse](ctx, c.transport, operation{
+		id:     "listSchedules",
 		method: http.MethodGet,
 		path:   pathOf("/v1/schedules"),
 		query:  query,
@@ -1712,6 +1772,7 @@ func (c *Client) ListSchedulesAll(ctx context.Context, query ListSchedulesQuery)
 	page := paging{next: "next_page_token", parameter: "page_token"}
 	items := func(answer *ListSchedulesResponse) []Schedule { return answer.Schedules }
 	return all(ctx, c.transport, operation{
+		id:     "listSchedules",
 		method: http.MethodGet,
 		path:   pathOf("/v1/schedules"),
 		query:  query,
@@ -1735,6 +1796,7 @@ or one of these:
 */
 func (c *Client) RemoveSchedule(ctx context.Context, schedule string) (*Schedule, error) {
 	return call[Schedule](ctx, c.transport, operation{
+		id:     "removeSchedule",
 		method: http.MethodPost,
 		path:   pathOf("/v1/schedules/{schedule}/remove", schedule),
 	})
@@ -1759,6 +1821,7 @@ or one of these:
 */
 func (c *Client) RunSchedule(ctx context.Context, schedule string) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{
+		id:     "runSchedule",
 		method: http.MethodPost,
 		path:   pathOf("/v1/schedules/{schedule}/run", schedule),
 	})
@@ -1784,6 +1847,7 @@ or one of these:
 */
 func (c *Client) UpdateSchedule(ctx context.Context, schedule string, request UpdateScheduleRequest) (*Schedule, error) {
 	return call[Schedule](ctx, c.transport, operation{
+		id:           "updateSchedule",
 		method:       http.MethodPatch,
 		path:         pathOf("/v1/schedules/{schedule}", schedule),
 		body:         request.toSend(),
@@ -1815,6 +1879,7 @@ or one of these:
 */
 func (c *Client) FindStep(ctx context.Context, jobId string, request FindStepRequest) (*FindStepResponse, error) {
 	return call[FindStepResponse](ctx, c.transport, operation{
+		id:           "findStep",
 		method:       http.MethodPost,
 		path:         pathOf("/v1/jobs/{job_id}/steps/find", jobId),
 		body:         request.toSend(),
@@ -1847,6 +1912,7 @@ or one of these:
 */
 func (c *Client) ListJobSteps(ctx context.Context, jobId string, query ListJobStepsQuery) (*ListJobStepsResponse, error) {
 	return call[ListJobStepsResponse](ctx, c.transport, operation{
+		id:     "listJobSteps",
 		method: http.MethodGet,
 		path:   pathOf("/v1/jobs/{job_id}/steps", jobId),
 		query:  query,
@@ -1859,6 +1925,7 @@ func (c *Client) ListJobStepsAll(ctx context.Context, jobId string, query ListJo
 	page := paging{next: "next_page_token", parameter: "page_token"}
 	items := func(answer *ListJobStepsResponse) []Step { return answer.Steps }
 	return all(ctx, c.transport, operation{
+		id:     "listJobSteps",
 		method: http.MethodGet,
 		path:   pathOf("/v1/jobs/{job_id}/steps", jobId),
 		query:  query,
@@ -1894,6 +1961,7 @@ or one of these:
 */
 func (c *Client) SaveStep(ctx context.Context, jobId string, request SaveStepRequest) (*SaveStepResponse, error) {
 	return call[SaveStepResponse](ctx, c.transport, operation{
+		id:           "saveStep",
 		method:       http.MethodPost,
 		path:         pathOf("/v1/jobs/{job_id}/steps", jobId),
 		body:         request.toSend(),
@@ -1918,6 +1986,7 @@ or one of these:
 */
 func (c *Client) GetWebhook(ctx context.Context, webhook string) (*Webhook, error) {
 	return call[Webhook](ctx, c.transport, operation{
+		id:     "getWebhook",
 		method: http.MethodGet,
 		path:   pathOf("/v1/webhooks/{webhook}", webhook),
 	})
@@ -1945,6 +2014,7 @@ or one of these:
 */
 func (c *Client) ListWebhooks(ctx context.Context, query ListWebhooksQuery) (*ListWebhooksResponse, error) {
 	return call[ListWebhooksResponse](ctx, c.transport, operation{
+		id:     "listWebhooks",
 		method: http.MethodGet,
 		path:   pathOf("/v1/webhooks"),
 		query:  query,
@@ -1957,6 +2027,7 @@ func (c *Client) ListWebhooksAll(ctx context.Context, query ListWebhooksQuery) i
 	page := paging{next: "next_page_token", parameter: "page_token"}
 	items := func(answer *ListWebhooksResponse) []Webhook { return answer.Webhooks }
 	return all(ctx, c.transport, operation{
+		id:     "listWebhooks",
 		method: http.MethodGet,
 		path:   pathOf("/v1/webhooks"),
 		query:  query,
@@ -1980,6 +2051,7 @@ or one of these:
 */
 func (c *Client) RemoveWebhook(ctx context.Context, webhook string) (*Webhook, error) {
 	return call[Webhook](ctx, c.transport, operation{
+		id:     "removeWebhook",
 		method: http.MethodPost,
 		path:   pathOf("/v1/webhooks/{webhook}/remove", webhook),
 	})
@@ -2007,6 +2079,7 @@ or one of these:
 */
 func (c *Client) UpdateWebhook(ctx context.Context, webhook string, request UpdateWebhookRequest) (*Webhook, error) {
 	return call[Webhook](ctx, c.transport, operation{
+		id:           "updateWebhook",
 		method:       http.MethodPatch,
 		path:         pathOf("/v1/webhooks/{webhook}", webhook),
 		body:         request.toSend(),
@@ -2038,6 +2111,7 @@ or one of these:
 */
 func (c *Client) ListWorkers(ctx context.Context, query ListWorkersQuery) (*ListWorkersResponse, error) {
 	return call[ListWorkersResponse](ctx, c.transport, operation{
+		id:     "listWorkers",
 		method: http.MethodGet,
 		path:   pathOf("/v1/workers"),
 		query:  query,
@@ -2050,6 +2124,7 @@ func (c *Client) ListWorkersAll(ctx context.Context, query ListWorkersQuery) ite
 	page := paging{next: "next_page_token", parameter: "page_token"}
 	items := func(answer *ListWorkersResponse) []WorkerInfo { return answer.Workers }
 	return all(ctx, c.transport, operation{
+		id:     "listWorkers",
 		method: http.MethodGet,
 		path:   pathOf("/v1/workers"),
 		query:  query,

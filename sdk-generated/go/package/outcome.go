@@ -170,7 +170,7 @@ type postponement struct {
 }
 
 // Postpone releases the job without using up an attempt, and the listener receives Released. The job can be claimed again after the delay,
-// which is rounded up to whole seconds and limited to between 0 and 30 days. A server before 1.9.0 ignores the delay.
+// which is rounded up to whole seconds and limited to between 0 and 30 days.
 func Postpone(delay time.Duration) Outcome {
 	return postponement{int32((min(max(delay, 0), postponeMax) + time.Second - 1) / time.Second)}
 }

@@ -16,7 +16,7 @@ const (
 	leasesWithoutCallsForMany = 2
 )
 
-// callsForMany says whether a call for many is worth a try. A server before release 1.3.0 has none; after two leases it may have been upgraded.
+// callsForMany says whether a call for many is worth a try. A 1.0.0 server has none; after two leases it may have been upgraded.
 type callsForMany struct {
 	lease time.Duration
 	again atomic.Pointer[time.Time]
@@ -128,7 +128,7 @@ func (s *sharedCalls[R]) sendTogether(ctx context.Context, calls []*sharedCall[R
 	}
 	results, err := s.many(ctx, reports)
 	if err != nil && !mayPass(err) {
-		// For the fault of one of them, or by a server before release 1.3.0.
+		// For the fault of one of them, or by a server without batch calls.
 		s.callsForMany.refused(err)
 		return
 	}

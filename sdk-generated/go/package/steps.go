@@ -44,7 +44,7 @@ type stepValue[T any] struct {
 // most 64 KiB as JSON, and must decode to an equal value, like the payload of a strict [JobType].
 //
 // An error of the function is returned unchanged, and nothing is saved. Transient errors are retried until ctx is done or the claim is lost
-// ([ErrClaimLost]). Requires server 1.10.0 or later.
+// ([ErrClaimLost]).
 func RunStep[T any](ctx context.Context, job *ClaimedJob, name string, function func(context.Context) (T, error)) (T, error) {
 	c := job.claim
 	return useStepName(c, name, func() (none T, err error) {
@@ -182,9 +182,6 @@ func (c *claim) sendStepRequest(ctx context.Context, mayRelease bool, send func(
 		}
 		var lost *LostClaimError
 		switch err := send(); {
-		case isOfNoOperation(err) && !isPageOfProxy(err):
-			// Not wrapped: the client presents this 404 as a lost claim.
-			return fmt.Errorf("agwp: steps require server 1.10.0 or later: %v", err)
 		case errors.As(err, &lost):
 			c.rejected(lost)
 		case !mayPass(err) && !isPageOfProxy(err):

@@ -42,8 +42,8 @@ type transport struct {
 	http           *http.Client
 
 	idempotentEnqueue bool
-	// ignored limits the warnings about fields that the server has ignored.
-	ignored *throttle
+	// A pointer, so that copies of the transport share the result of a probe.
+	support *serverSupport
 }
 
 var userOfURL = regexp.MustCompile(`^([^/@]*//)?.*@`)
@@ -84,7 +84,7 @@ func newTransport(server string, options clientOptions, trust *tls.Config) *tran
 			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 		},
 		idempotentEnqueue: options.idempotentEnqueue,
-		ignored:           &throttle{},
+		support:           &serverSupport{},
 	}
 }
 
@@ -100,8 +100,16 @@ func (t *transport) tries(ctx context.Context, op operation, accept string) ([]b
 	if err != nil {
 		return nil, err
 	}
+	if err := t.checkBeforeSending(ctx, op); err != nil {
+		return nil, err
+	}
 	for tries := 1; ; tries++ {
 		got, err := t.once(ctx, op, target, body, accept)
+		if err == nil {
+			if err := t.checkResponse(ctx, op, got); err != nil {
+				return nil, err
+			}
+		}
 		if err == nil && got.status >= 200 && got.status < 300 {
 			return got.body, nil
 		}

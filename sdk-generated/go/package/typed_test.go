@@ -120,26 +120,26 @@ func TestRunUntilSignalReturnsAFatalError(t *testing.T) {
 	equal(t, "denied", errors.As(err, &denied), true)
 }
 
-func TestAwaitJobPausesIfTheServerDoesNotWait(t *testing.T) {
+func TestAwaitJobPausesIfTheServerRespondsEarly(t *testing.T) {
 	t.Parallel()
-	old := aStub(t, answers(http.StatusOK, `{"job_id": "j", "state": "queued"}`))
+	early := aStub(t, answers(http.StatusOK, `{"job_id": "j", "state": "queued"}`))
 
-	job := must(aClient(t, old.address).AwaitJob(context.Background(), "j", time.Second))(t)
+	job := must(aClient(t, early.address).AwaitJob(context.Background(), "j", time.Second))(t)
 
 	equal(t, "unfinished", job.FinishedAt, nil)
-	equal(t, "at most two polls", len(old.all()) <= 2, true)
+	equal(t, "at most two polls", len(early.all()) <= 2, true)
 }
 
 func TestAwaitJobLimitsItsPollsAndEndsWithTheContext(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	old := aStub(t, func(writer http.ResponseWriter, got call) {
+	early := aStub(t, func(writer http.ResponseWriter, got call) {
 		cancel()
 		answers(http.StatusOK, `{"job_id": "j", "state": "queued"}`)(writer, got)
 	})
 
-	_, err := aClient(t, old.address).AwaitJob(ctx, "j", math.MaxInt64)
+	_, err := aClient(t, early.address).AwaitJob(ctx, "j", math.MaxInt64)
 
 	equal(t, "cancelled", errors.Is(err, context.Canceled), true)
-	equal(t, "query", old.all()[0].query, "wait_seconds=20")
+	equal(t, "query", early.all()[0].query, "wait_seconds=20")
 }

@@ -97,7 +97,7 @@ func WithGrace(grace time.Duration) WorkerOption {
 	return func(options *workerOptions) { options.grace = grace }
 }
 
-// WithRequireFencing works only on servers that say they check fencing tokens, which they do from release 1.2.0 on: on another the worker
+// WithRequireFencing works only on servers that say they check fencing tokens: on another the worker
 // hands back what it was given and ends with [UnfencedServerError]. Not required by default: the token is sent anyhow.
 func WithRequireFencing() WorkerOption {
 	return func(options *workerOptions) { options.requireFencing = true }
@@ -136,8 +136,6 @@ type Worker struct {
 	ended   chan struct{}
 	// wasAnswered is set by the first claim that was.
 	wasAnswered atomic.Bool
-	// needsSmallClaims is set when a server has rejected a claim for more than jobsPerClaimFallback jobs.
-	needsSmallClaims atomic.Bool
 }
 
 // session is what the goroutines of one run share: contexts that outlast the closing of the worker.
@@ -289,9 +287,6 @@ func (w *Worker) claimUntilClosed(run *session) error {
 	}
 }
 
-// jobsPerClaimFallback is the limit of servers before 1.10.0.
-const jobsPerClaimFallback = 100
-
 // takeSlots waits for a free slot, or for the worker to close, and takes all that are free.
 func (w *Worker) takeSlots() int {
 	select {
@@ -299,11 +294,8 @@ func (w *Worker) takeSlots() int {
 	case <-w.claiming.Done():
 		return 0
 	}
-	free, limit := 1, jobsPerClaimMax
-	if w.needsSmallClaims.Load() {
-		limit = jobsPerClaimFallback
-	}
-	for ; free < limit; free++ {
+	free := 1
+	for ; free < jobsPerClaimMax; free++ {
 		select {
 		case <-w.slots:
 			continue
@@ -346,12 +338,6 @@ func (w *Worker) claim(run *session, request ClaimJobRequest, sent time.Time) ([
 		}
 		if w.claiming.Err() != nil {
 			break
-		}
-		var rejection *Error
-		if errors.As(err, &rejection) && rejection.Code == CodeInvalidArgument && *request.MaxJobs > jobsPerClaimFallback {
-			w.needsSmallClaims.Store(true)
-			request.MaxJobs = Ptr(int32(jobsPerClaimFallback))
-			continue
 		}
 		// A proxy has no route while its servers are replaced; before the first answer the URL is more likely wrong.
 		if !mayPass(err) && !(w.wasAnswered.Load() && isPageOfProxy(err)) {

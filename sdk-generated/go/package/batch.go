@@ -2,8 +2,6 @@ package agwp
 
 import "context"
 
-// These signatures were released before the contract made the methods (ADR-0042). No new operation needs a line here.
-
 // EnqueueJobs is [Client.EnqueueJobsWith] for a bare list of 1..1000 jobs, and answers them in the same order.
 func (c *Client) EnqueueJobs(ctx context.Context, requests []EnqueueJobRequest) ([]Job, error) {
 	answer, err := c.EnqueueJobsWith(ctx, EnqueueJobsRequest{Jobs: requests})
