@@ -20,7 +20,7 @@ public record JerseyApplication(ResourceConfig config, Problems problems, Served
   public static JerseyApplication of(Contract contract, MeterRegistry metrics, Collection<Object> resources) {
     FieldRules rules = new FieldRules(contract);
     MessageBodies bodies = new MessageBodies(WireSchema.of(contract), rules);
-    Problems problems = new Problems(bodies);
+    Problems problems = new Problems(bodies, contract.version());
     ServedPaths paths = new ServedPaths(resources);
     ProblemMapper mapper = new ProblemMapper(problems, rules, paths);
 

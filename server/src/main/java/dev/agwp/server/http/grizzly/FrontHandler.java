@@ -49,11 +49,10 @@ final class FrontHandler extends HttpHandler {
   private final Problems problems;
   private final ServedPaths paths;
   private final MemoryBudget budget;
-  private final String version;
   private final AllowedOrigins origins;
 
   FrontHandler(HttpHandler jersey, Problems problems, ServedPaths paths, MemoryBudget budget,
-      String version, AllowedOrigins origins, Admission admission, Deadlines deadlines) {
+      AllowedOrigins origins, Admission admission, Deadlines deadlines) {
     super("agwp");
     this.admission = admission;
     this.deadlines = deadlines;
@@ -61,7 +60,6 @@ final class FrontHandler extends HttpHandler {
     this.problems = problems;
     this.paths = paths;
     this.budget = budget;
-    this.version = version;
     this.origins = origins;
     setAllowCustomStatusMessage(false);
   }
@@ -116,7 +114,7 @@ final class FrontHandler extends HttpHandler {
   private Map<String, String> headersOfAnyAnswer(Request request, String id) {
     Map<String, String> headers = new LinkedHashMap<>();
     headers.put(RequestId.HEADER, id);
-    headers.put("Agwp-Version", version);
+    headers.put(Problems.VERSION_HEADER, problems.serverVersion());
     headers.put("X-Content-Type-Options", "nosniff");
     // Else a cache may answer the next caller with it, whoever that is; and the files of the dashboard change with each release.
     headers.put("Cache-Control", "no-store");
@@ -164,6 +162,7 @@ final class FrontHandler extends HttpHandler {
       Response response = request.getResponse();
       describe(refusal, Format.JSON, response);
       origins.tell(request, response);
+      response.setHeader(Problems.VERSION_HEADER, problems.serverVersion());
       if (response.getHeader(RequestId.HEADER) == null) {
         response.setHeader(RequestId.HEADER, RequestId.fresh());
         response.setHeader(Header.Date, FastHttpDateFormat.getCurrentDate());

@@ -207,11 +207,12 @@ final class OpenConnections extends BaseFilter implements AutoCloseable {
   private void refuse(OpenConnection client, ApiException refusal, String id, boolean headersOnly) {
     client.giveUp();
     client.lastRead().isLetGo();
+    String version = problems.serverVersion();
     Map<String, String> headers = switch (refusal.code()) {
       // What is refused for its method here is CONNECT, which asks for no path.
-      case METHOD_NOT_ALLOWED -> Map.of(RequestId.HEADER, id, "Allow", "");
-      case UNAVAILABLE -> Map.of(RequestId.HEADER, id, "Retry-After", String.valueOf(refusal.retryAfterSeconds()));
-      default -> Map.of(RequestId.HEADER, id);
+      case METHOD_NOT_ALLOWED -> Map.of(RequestId.HEADER, id, Problems.VERSION_HEADER, version, "Allow", "");
+      case UNAVAILABLE -> Map.of(RequestId.HEADER, id, Problems.VERSION_HEADER, version, "Retry-After", String.valueOf(refusal.retryAfterSeconds()));
+      default -> Map.of(RequestId.HEADER, id, Problems.VERSION_HEADER, version);
     };
     client.connection().write(RawRefusal.of(refusal, problems, headers, headersOnly));
     // Closed at once it would be reset while the client sends, and the refusal be lost. What comes meanwhile is thrown away.

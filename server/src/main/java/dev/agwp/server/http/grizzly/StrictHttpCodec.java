@@ -172,6 +172,7 @@ final class StrictHttpCodec extends HttpServerFilter {
     response.setContentType(Format.JSON.problemType().toString());
     response.setContentLength(body.length);
     response.setHeader(RequestId.HEADER, RequestId.fresh());
+    response.setHeader(Problems.VERSION_HEADER, problems.serverVersion());
     response.setHeader(Header.Date, FastHttpDateFormat.getCurrentDate());
     response.setHeader(Header.Connection, "close");
     return HttpContent.builder(response).content(Buffers.wrap(null, body)).last(true).build();

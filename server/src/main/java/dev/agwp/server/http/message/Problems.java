@@ -8,10 +8,19 @@ import java.io.IOException;
 
 /** The body of a refusal, in either format. */
 public final class Problems {
-  private final MessageBodies bodies;
+  public static final String VERSION_HEADER = "Agwp-Version";
 
-  public Problems(MessageBodies bodies) {
+  private final MessageBodies bodies;
+  private final String serverVersion;
+
+  public Problems(MessageBodies bodies, String serverVersion) {
     this.bodies = bodies;
+    this.serverVersion = serverVersion;
+  }
+
+  /** Returns the value of {@link #VERSION_HEADER}. Errors need it too, because clients suspect an old server if it is missing. */
+  public String serverVersion() {
+    return serverVersion;
   }
 
   public byte[] body(ApiException refusal, Format format) {
