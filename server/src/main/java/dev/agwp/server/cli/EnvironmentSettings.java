@@ -32,7 +32,7 @@ final class EnvironmentSettings {
       throw new InvalidInputException(name + " is empty. It restricts access, so it must have a value; unset the variable to use the default");
     }
     String ofFile = name + "_FILE";
-    return value(name).flatMap(text -> VariableExpansion.expand(option, name, text, warnings))
+    return value(name).flatMap(text -> VariableExpansion.expand(option, name, text))
         .map(text -> new Setting(option, option.isMultiValue() ? lines(text) : List.of(text), name))
         .or(() -> Setting.isSecret(option) ? value(ofFile).map(path -> SecretFile.read(option, path, ofFile)) : Optional.empty());
   }

@@ -38,8 +38,7 @@ public record SetUp(boolean readOnly, String encoding, boolean commitsWait, bool
     if (database.file() != null) {
       return ofFile(database.file(), MOUNTS);
     }
-    List<String> warnings = new ArrayList<>(database.urlWarnings());
-    warnings.addAll(database.read(tx -> tx.mapper(DatabaseMapper.class).setUp()).warnings());
+    List<String> warnings = new ArrayList<>(database.read(tx -> tx.mapper(DatabaseMapper.class).setUp()).warnings());
     database.read(tx -> tx.mapper(DatabaseMapper.class).exposedTables()).map(ExposedTables::warning).ifPresent(warnings::add);
     return warnings;
   }

@@ -3,7 +3,6 @@ package dev.agwp.server.storage;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.request.Deadline;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Function;
 import org.apache.ibatis.session.SqlSession;
 
@@ -100,11 +99,6 @@ public sealed interface Database extends AutoCloseable permits PooledDatabase {
 
   /** The most connections that a server opens to PostgreSQL, or the size of SQLite's write pool. */
   int connectionsMax();
-
-  /** Warnings about differences between the URL and the schema in use, each with a remedy. */
-  default List<String> urlWarnings() {
-    return List.of();
-  }
 
   DatabaseKind kind();
 

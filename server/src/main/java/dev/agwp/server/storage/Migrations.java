@@ -102,6 +102,10 @@ public final class Migrations {
       // insufficient_privilege.
       case "42501" -> cause.getMessage().lines().findFirst().orElse("")
           + ". To migrate, run agwp-server token list as a role that owns the schema and its tables, then grant this role access to the new tables";
+      // object_not_in_prerequisite_state: a publication forbids deletions from a table without a replica identity.
+      case "55000" -> String.valueOf(cause.getMessage()).contains("job_ended_change")
+          ? "a publication blocked the migration. Run this statement and start again: alter table job_ended_change replica identity full"
+          : failed.getMessage();
       default -> failed.getMessage();
     };
   }
@@ -131,7 +135,7 @@ public final class Migrations {
     // Else a migration and its row of the history are committed on two connections, and who is killed between them cannot start again.
     flyway.getConfigurationExtension(PostgreSQLConfigurationExtension.class).setTransactionalLock(false);
     if (kind == DatabaseKind.POSTGRESQL) {
-      flyway.callbacks(new Script(Event.BEFORE_MIGRATE), new Script(Event.AFTER_EACH_MIGRATE));
+      flyway.callbacks(new Script(Event.AFTER_EACH_MIGRATE));
     }
     return flyway
         .dataSource(pool)

@@ -122,11 +122,6 @@ final class PostgresqlDatabase extends PooledDatabase {
     return size.total();
   }
 
-  @Override
-  public List<String> urlWarnings() {
-    return sessions.schema().warnings();
-  }
-
   /** Does nothing, because the server cannot see PostgreSQL's disk. */
   @Override
   public void checkRoom(Deadline deadline) {}

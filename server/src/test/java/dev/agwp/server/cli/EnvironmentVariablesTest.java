@@ -124,22 +124,29 @@ final class EnvironmentVariablesTest {
   }
 
   @Test
-  void existing_database_of_an_unset_reference_still_opens() {
-    createToken("jdbc:sqlite:agwp-null.db", "from-1.8");
+  void unset_reference_is_rejected_with_the_name_of_an_existing_database() {
+    createToken("jdbc:sqlite:agwp-null.db", "existing");
 
-    assertThat(run(Map.of("AGWP_DB", "jdbc:sqlite:agwp-${UNSET}.db"), "token", "list").orThrow()).contains("from-1.8");
+    Finished rejected = run(Map.of("AGWP_DB", "jdbc:sqlite:agwp-${UNSET}.db"), "token", "list");
+
+    assertThat(rejected.status()).isEqualTo(2);
+    assertThat(rejected.output()).contains("set AGWP_DB to jdbc:sqlite:agwp-null.db");
   }
 
   @Test
-  void database_with_the_unexpanded_name_is_used_unless_the_expanded_one_exists() {
-    createToken("jdbc:sqlite:agwp-${STAGE}.db", "from-1.9");
+  void database_with_the_unexpanded_name_is_rejected_until_the_reference_is_escaped() {
+    createToken("jdbc:sqlite:agwp-${STAGE}.db", "unexpanded");
 
-    assertThat(run(STAGED, "token", "list").orThrow()).contains("from-1.9", "AGWP_DB is not expanded");
+    Finished rejected = run(STAGED, "token", "list");
+
+    assertThat(rejected.status()).isEqualTo(2);
+    assertThat(rejected.output()).contains("the unexpanded name", "agwp-${STAGE}.db", "write each $ in AGWP_DB as $$");
     assertThat(directory.resolve("agwp-prod.db")).doesNotExist();
 
-    createToken("jdbc:sqlite:agwp-prod.db", "from-1.8");
+    createToken("jdbc:sqlite:agwp-prod.db", "expanded");
 
-    assertThat(run(STAGED, "token", "list").orThrow()).contains("from-1.8", "agwp-${STAGE}.db also exists").doesNotContain("from-1.9");
+    assertThat(run(STAGED, "token", "list").status()).isEqualTo(2);
+    assertThat(run(Map.of("AGWP_DB", "jdbc:sqlite:agwp-$${STAGE}.db", "STAGE", "prod"), "token", "list").orThrow()).contains("unexpanded");
   }
 
   private void createToken(String url, String principal) {

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 @CiTier
 final class PostgresSetUpTest {
+  private static final String SET_REPLICA_IDENTITY = "alter table job_ended_change replica identity full";
   private static final String PUBLISH = "create publication everything for all tables";
   private static final String OF_SERVER =
       "select count(*) from pg_stat_activity where datname = current_database() and application_name = 'agwp-server'";
@@ -113,13 +114,28 @@ final class PostgresSetUpTest {
   }
 
   @Test
-  void so_may_one_that_an_earlier_release_has_made() {
+  void a_published_database_of_an_earlier_release_opens_and_warns_until_it_has_a_replica_identity() {
     try (TestDatabase database = asOfTheLastRelease()) {
       database.change(PUBLISH);
+      Api api = database.serve();
+      api.aQueuedJob();
 
-      database.serve().aQueuedJob();
+      assertThat(api.get("/v1/queues/q").ok().at("/depth/queued").asInt()).isOne();
+      assertThat(warnings(database.url())).anyMatch(warning -> warning.endsWith(SET_REPLICA_IDENTITY));
 
-      await().until(() -> database.number("select count(*) from job_ended_change") == 0);
+      database.change(SET_REPLICA_IDENTITY);
+      await().atMost(SOON).until(() -> database.number("select count(*) from job_ended_change") == 0);
+    }
+  }
+
+  @Test
+  void a_migration_that_a_publication_blocks_names_the_remedy() {
+    try (TestDatabase database = migratedTo("0012")) {
+      database.change(PUBLISH);
+      assertThatThrownBy(() -> AgwpDatabase.open(database.url())).isInstanceOf(CannotOpenDatabase.class).hasMessageEndingWith(SET_REPLICA_IDENTITY);
+
+      database.change(SET_REPLICA_IDENTITY);
+      AgwpDatabase.open(database.url()).close();
     }
   }
 
@@ -229,9 +245,13 @@ final class PostgresSetUpTest {
   }
 
   private static TestDatabase asOfTheLastRelease() {
+    return migratedTo("0027");
+  }
+
+  private static TestDatabase migratedTo(String version) {
     TestDatabase database = TestDatabase.emptyPostgresql();
     Flyway.configure().dataSource(database.url(), null, null).locations("classpath:dev/agwp/server/storage/migrations/postgresql")
-        .sqlMigrationPrefix("").sqlMigrationSeparator("_").table("schema_history").target("0027").load().migrate();
+        .sqlMigrationPrefix("").sqlMigrationSeparator("_").table("schema_history").target(version).load().migrate();
     return database;
   }
 

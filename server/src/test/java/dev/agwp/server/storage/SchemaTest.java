@@ -6,10 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.job.SearchIndexes;
-import dev.agwp.server.operations.SetUp;
 import dev.agwp.server.queue.QueueMapper;
-import dev.agwp.server.storage.postgresql.SchemaChoice;
-import dev.agwp.server.testing.LogLines;
 import dev.agwp.server.testing.PgBouncer;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.CiTier;
@@ -73,42 +70,41 @@ final class SchemaTest {
   }
 
   @Test
-  void tables_that_an_earlier_release_created_in_public_stay_in_use_with_a_warning() throws IOException {
+  void tables_that_an_earlier_release_created_in_public_are_rejected_until_the_url_omits_the_schema() throws IOException {
     try (TestDatabase database = TestDatabase.emptyPostgresql(); PgBouncer pooler = new PgBouncer(database, directory, DROPS_SEARCH_PATH)) {
       database.change("create schema agwp");
       migrateAsEarlierRelease(pooler.url() + IN_AGWP);
 
-      assertThat(createQueue(pooler.url() + IN_AGWP)).anyMatch(warning -> warning.startsWith("using the existing tables in schema public"));
+      assertThatThrownBy(() -> AgwpDatabase.open(pooler.url() + IN_AGWP)).isInstanceOf(CannotOpenDatabase.class)
+          .hasMessageContainingAll("schema public already has AGWP tables", "remove the schema from the URL");
+      assertThat(schemasWith(database, "schema_history")).containsExactly("public");
 
-      assertThat(schemasWith(database, "job")).containsExactly("public");
+      createQueue(pooler.url());
       assertThat(database.rows("select name from public.queue")).containsExactly("q");
     }
   }
 
   @Test
-  void a_second_installation_is_announced_and_is_never_chosen_by_guessing() throws IOException {
-    try (TestDatabase database = TestDatabase.postgresql(); PgBouncer pooler = new PgBouncer(database, directory, DROPS_SEARCH_PATH);
-        LogLines log = LogLines.of(SchemaChoice.class)) {
+  void a_second_installation_needs_a_default_search_path_until_it_has_a_queue() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      String url = database.url() + IN_AGWP;
+      String alterRole = "alter role current_user in database " + database.rows("select current_database()").get(0);
       database.change("create schema agwp");
-      AgwpDatabase.open(database.url() + IN_AGWP).close();
-      assertThat(log.lines()).singleElement().asString().contains("new, empty installation in schema agwp");
+      assertThatThrownBy(() -> AgwpDatabase.open(url)).hasMessageContaining("a role whose default search_path is agwp");
 
-      createQueue(pooler.url() + IN_AGWP);
-      assertThat(database.rows("select name from agwp.queue")).isEmpty();
+      database.change(alterRole + " set search_path = agwp");
+      AgwpDatabase.open(url).close();
+      assertThat(schemasWith(database, "job")).containsExactlyInAnyOrder("public", "agwp");
 
-      createQueue(database.url() + IN_AGWP);
-      assertThatThrownBy(() -> AgwpDatabase.open(pooler.url() + IN_AGWP)).hasMessageContaining("schemas agwp and public both have AGWP tables");
-    }
-  }
+      database.change(alterRole + " reset search_path");
+      assertThatThrownBy(() -> AgwpDatabase.open(url)).hasMessageContaining("schema agwp, which has no queues");
 
-  @Test
-  void a_second_installation_works_behind_a_pooler_that_rejects_the_startup_parameter() throws IOException {
-    try (TestDatabase database = TestDatabase.postgresql(); PgBouncer pooler = new PgBouncer(database, directory)) {
-      database.change("create schema agwp");
-
-      createQueue(pooler.url() + IN_AGWP);
-
+      database.change(alterRole + " set search_path = agwp");
+      createQueue(url);
+      database.change(alterRole + " reset search_path");
+      createQueue(url);
       assertThat(database.rows("select name from agwp.queue")).containsExactly("q");
+      assertThat(database.rows("select name from public.queue")).isEmpty();
     }
   }
 
@@ -126,11 +122,9 @@ final class SchemaTest {
     }
   }
 
-  /** Returns the warnings of the start. */
-  private static List<String> createQueue(String url) {
+  private static void createQueue(String url) {
     try (Database opened = AgwpDatabase.open(url)) {
       opened.inTransaction(tx -> QueueMapper.of(tx).ensure(List.of("q")));
-      return SetUp.warnings(opened);
     }
   }
 

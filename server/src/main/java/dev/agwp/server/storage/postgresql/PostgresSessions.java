@@ -24,9 +24,9 @@ public final class PostgresSessions {
   private static final String APPLICATION_NAME = "agwp-server";
 
   private final String url;
-  private final SchemaChoice schema;
+  private final PostgresSchema schema;
 
-  private PostgresSessions(String url, SchemaChoice schema) {
+  private PostgresSessions(String url, PostgresSchema schema) {
     this.url = url;
     this.schema = schema;
   }
@@ -39,13 +39,13 @@ public final class PostgresSessions {
     String withoutSchema = PostgresUrl.withoutCurrentSchema(url);
     try (Connection connection = DriverManager.getConnection(withoutSchema, driver)) {
       PoolerCheck.requireOwnSession(connection, withoutSchema);
-      return new PostgresSessions(withoutSchema, SchemaChoice.resolve(connection, url, driver));
+      return new PostgresSessions(withoutSchema, PostgresSchema.resolve(connection, url));
     } catch (SQLException failed) {
       throw FullPooler.explain(failed);
     }
   }
 
-  public SchemaChoice schema() {
+  public PostgresSchema schema() {
     return schema;
   }
 

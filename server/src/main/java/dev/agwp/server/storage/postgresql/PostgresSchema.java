@@ -6,26 +6,15 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 import java.util.Locale;
-import java.util.Properties;
 import org.apache.ibatis.io.Resources;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/**
- * The schema that a URL leads to.
- *
- * <p>Releases before 1.9.0 sent the search path as a startup parameter. Behind a pooler that drops the parameter, they created their tables on the
- * role's default path. Such an installation stays where it is, because the requested schema would be a second, empty installation.
- */
-public final class SchemaChoice {
-  private static final Logger LOG = LoggerFactory.getLogger(SchemaChoice.class);
+/** The schema that a URL specifies. */
+public final class PostgresSchema {
   private static final String SEE_DOCS = "See \"Schemas\" in postgresql.md.";
   // These queries run before the mappers are loaded.
   private static final String FIND_INSTALLATION = query("find_installation.sql");
@@ -34,58 +23,36 @@ public final class SchemaChoice {
   /** Null for the role's default. */
   private final @Nullable String searchPath;
   private final @Nullable String installedIn;
-  /** The schema of an installation on the role's default path, if there is one. */
-  private final @Nullable String installedByDefault;
   /** Where PostgreSQL would create tables. */
   private final @Nullable String currentSchema;
-  private final List<String> warnings;
 
-  private SchemaChoice(@Nullable String searchPath, @Nullable String installedIn, @Nullable String installedByDefault,
-      @Nullable String currentSchema, List<String> warnings) {
+  private PostgresSchema(@Nullable String searchPath, @Nullable String installedIn, @Nullable String currentSchema) {
     this.searchPath = searchPath;
     this.installedIn = installedIn;
-    this.installedByDefault = installedByDefault;
     this.currentSchema = currentSchema;
-    this.warnings = warnings;
   }
 
   /**
    * Finds the schema without changing the database.
    *
    * @param connection a new connection, whose search path this changes
-   * @throws SQLException also if two installations are in use and the URL could mean either
+   * @throws SQLException also if the URL's schema is unused although the role's default search path has an installation, because the data is then
+   *     probably in that installation
    */
-  static SchemaChoice resolve(Connection connection, String url, Properties driver) throws SQLException {
+  static PostgresSchema resolve(Connection connection, String url) throws SQLException {
     String byDefault = value(connection, FIND_INSTALLATION);
     String requested = PostgresUrl.searchPath(url);
     if (requested == null) {
-      return new SchemaChoice(null, byDefault, byDefault, null, List.of());
+      return new PostgresSchema(null, byDefault, null);
     }
     setSearchPath(connection, requested);
     String installed = value(connection, FIND_INSTALLATION);
-    if (byDefault == null || byDefault.equals(installed) || !byDefault.equals(installationOfEarlierReleases(url, driver))) {
-      return new SchemaChoice(requested, installed, byDefault, value(connection, "select current_schema()"), List.of());
+    if (byDefault != null && !byDefault.equals(installed) && (installed == null || value(connection, FIRST_QUEUE) == null)) {
+      throw new SQLException("the URL specifies schema " + requested + ", which has no queues, but schema " + byDefault
+          + " already has AGWP tables. To use those tables, remove the schema from the URL. For a separate installation, connect as a role whose "
+          + "default search_path is " + requested + ". " + SEE_DOCS);
     }
-    if (installed != null && value(connection, FIRST_QUEUE) != null) {
-      throw new SQLException("schemas " + installed + " and " + byDefault + " both have AGWP tables. The URL specifies " + installed
-          + ", but releases before 1.9.0 used " + byDefault + ", because a connection pooler drops search_path. " + SEE_DOCS);
-    }
-    return new SchemaChoice(null, byDefault, byDefault, null, List.of("using the existing tables in schema " + byDefault + ", not schema "
-        + requested + " of the URL, because a connection pooler drops search_path and releases before 1.9.0 used these tables. "
-        + "Remove the schema from the URL, or move the tables. " + SEE_DOCS));
-  }
-
-  /** Connects with the search path as a startup parameter. Returns null if that is rejected or leads to no installation. */
-  private static @Nullable String installationOfEarlierReleases(String url, Properties driver) throws SQLException {
-    try (Connection connection = DriverManager.getConnection(url, driver)) {
-      return value(connection, FIND_INSTALLATION);
-    } catch (SQLException failed) {
-      // 0A000 is feature_not_supported. Any other failure leaves the question open, so it must not lead to new tables.
-      if (String.valueOf(failed.getMessage()).contains("startup parameter") || "0A000".equals(failed.getSQLState())) {
-        return null;
-      }
-      throw failed;
-    }
+    return new PostgresSchema(requested, installed, value(connection, "select current_schema()"));
   }
 
   /** Checks, before migrating, that the tables of a new installation would be created in the requested schema. */
@@ -96,10 +63,6 @@ public final class SchemaChoice {
     String first = firstSchema(searchPath);
     if (currentSchema == null || !(currentSchema.equals(first) || first.equals("$user"))) {
       throw new SQLException("schema \"" + first + "\" does not exist, or this role lacks the usage privilege on it. " + SEE_DOCS);
-    }
-    if (installedByDefault != null) {
-      LOG.warn("creating a new, empty installation in schema {}, although schema {} already has one. {}", currentSchema, installedByDefault,
-          SEE_DOCS);
     }
   }
 
@@ -112,10 +75,6 @@ public final class SchemaChoice {
   /** The schema that has the tables, or null before the first migration. */
   public @Nullable String installedIn() {
     return installedIn;
-  }
-
-  public List<String> warnings() {
-    return warnings;
   }
 
   void applyTo(Connection connection) throws SQLException {
