@@ -16,7 +16,6 @@ final class Relay {
   /** Polling works through poolers, and unlike NOTIFY it adds no lock to the application's commits. */
   private static final long POLL_INTERVAL_MS = 50;
   private static final long RETRY_INTERVAL_MS = 1_000;
-  private static final int FIRST_MINOR_WITH_REQUEST_IDS = 10;
 
   private final String source;
   private final Server server;
@@ -24,7 +23,6 @@ final class Relay {
   private final PrintWriter log;
   private final Set<String> knownFields =
       Contract.load().schema("EnqueueJobRequest").path("properties").propertyStream().map(Map.Entry::getKey).collect(toSet());
-  private boolean serverIsChecked;
 
   Relay(String source, Server server, RelayMetrics metrics, PrintWriter log) {
     this.source = source;
@@ -62,8 +60,6 @@ final class Relay {
           log.println(problem + " Retrying every second.");
           reported = problem;
         }
-        // The server may return as another release.
-        serverIsChecked = false;
         Thread.sleep(RETRY_INTERVAL_MS);
       }
     }
@@ -79,22 +75,12 @@ final class Relay {
     metrics.read(rows);
     Delivery delivery = new Delivery(server, knownFields);
     try {
-      if (!rows.isEmpty()) {
-        checkServer();
-        delivery.send(rows);
-      }
+      delivery.send(rows);
     } finally {
       outbox.settle(delivery.sentIds(), delivery.errors());
       metrics.settled(delivery);
       delivery.errors().forEach((id, error) -> log.println("Row " + id + " is set aside: " + error));
     }
     return !rows.isEmpty();
-  }
-
-  private void checkServer() {
-    serverIsChecked = serverIsChecked || server.isAtLeast(FIRST_MINOR_WITH_REQUEST_IDS);
-    if (!serverIsChecked) {
-      throw CallFailed.withoutAnswer(server.base() + " is not an AGWP server of release 1.10.0 or later, so a row could create two jobs.");
-    }
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 
 /** A call that was refused, or not answered. Its message says why, and what to do about it. */
 public final class CallFailed extends RuntimeException {
+  static final int NOT_IMPLEMENTED = 501;
   private static final long serialVersionUID = 1;
 
   private final int status;
@@ -69,6 +70,6 @@ public final class CallFailed extends RuntimeException {
 
   /** Whether the next call would be refused for the same reason. */
   public boolean isForAll() {
-    return status == 0 || status == 401 || status == 403;
+    return status == 0 || status == 401 || status == 403 || status == NOT_IMPLEMENTED;
   }
 }

@@ -1,22 +1,15 @@
 package dev.agwp.server.remote;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.cli.DurationOption;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
 /** The options of {@code queues set} for fair queues. */
 final class FairnessOptions {
-  private static final String FAIR = "fair";
-  private static final String RATE = "rate_limit_per_key";
-  private static final String PERIOD = "rate_limit_per_key_period_seconds";
-
   @Option(names = "--fair", description = "Serve the queue's concurrency keys in turn.")
   private boolean fair;
 
@@ -38,15 +31,10 @@ final class FairnessOptions {
     }
     ObjectNode fields = Server.JSON.createObjectNode();
     if (fair || notFair) {
-      fields.put(FAIR, fair);
+      fields.put("fair", fair);
     }
-    rate.ifPresent(claims -> fields.put(RATE, claims));
-    period.ifPresent(duration -> fields.put(PERIOD, duration.toSeconds()));
+    rate.ifPresent(claims -> fields.put("rate_limit_per_key", claims));
+    period.ifPresent(duration -> fields.put("rate_limit_per_key_period_seconds", duration.toSeconds()));
     return fields;
-  }
-
-  /** Returns the request's fairness fields if the response came from a server before 1.10.0, which drops them and reports no demand. */
-  static List<String> ignored(JsonNode request, JsonNode response) {
-    return response.has("demand") ? List.of() : Stream.of(FAIR, RATE, PERIOD).filter(request::hasNonNull).toList();
   }
 }

@@ -14,14 +14,12 @@ import java.util.function.Consumer;
 final class GateRecord {
   /** The server's limit for the strings that describe the commit. */
   private static final int MAX_CONTEXT_LENGTH = 1024;
-  private static final int MAX_TRIES_ON_OLD_SERVER = 20;
 
   private final Server server;
   private final GateJobs jobs;
   private final CommitContext context;
   private final Consumer<String> messages;
   private Optional<Map<String, JsonNode>> storedReuse = Optional.empty();
-  private int notFound;
 
   GateRecord(Server server, GateJobs jobs, CommitContext context, Consumer<String> messages) {
     this.server = server;
@@ -42,12 +40,7 @@ final class GateRecord {
       if (failed.mayPass()) {
         throw failed;
       }
-      // A server before 1.10.0 has no gates, and finds the jobs by their labels. During an upgrade, a later call can reach a newer replica.
-      if (!failed.isNotFound()) {
-        messages.accept("Warning: the dashboard may not show this gate. " + failed.getMessage());
-      } else if (++notFound < MAX_TRIES_ON_OLD_SERVER) {
-        return;
-      }
+      messages.accept("Warning: the dashboard may not show this gate. " + failed.getMessage());
     }
     storedReuse = reuse;
   }

@@ -63,10 +63,6 @@ final class GateRun {
   }
 
   private void start() {
-    // An older server would ignore the commit of each job.
-    if (retrying(server::workers).isEmpty()) {
-      throw new CallFailed(404, "The gate needs a server of version 1.9.0 or later.");
-    }
     GateEvaluation found = retrying(jobs::refresh);
     List<CheckState> outdated = request.reruns(retrying(jobs::lookUpResults));
     if (!outdated.isEmpty()) {

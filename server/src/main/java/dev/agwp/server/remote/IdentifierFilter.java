@@ -3,10 +3,8 @@ package dev.agwp.server.remote;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The filters of listings by name, key and ID. Bulk operations lack them, because an older replica would ignore them and change more jobs. */
+/** The filters of listings by name, key and ID. Bulk operations do not have them. */
 final class IdentifierFilter {
-  private static final int FIRST_MINOR = 10;
-
   @Option(names = "--name", paramLabel = "NAME", description = "Only jobs with this name, such as a check's.")
   private Optional<String> name = Optional.empty();
 
@@ -30,13 +28,9 @@ final class IdentifierFilter {
 
   /** Returns query parameters that follow others. */
   String query(Server server) {
-    String query = parameter("name", name) + parameter("unique_key", uniqueKey) + parameter("concurrency_key", concurrencyKey)
+    return parameter("name", name) + parameter("unique_key", uniqueKey) + parameter("concurrency_key", concurrencyKey)
         + parameter("sequence_key", sequenceKey) + parameter("id_suffix", idSuffix)
         + parameter("name_contains", namePart) + parameter("parent_id", parentId.map(id -> ShortIds.job(server, id)));
-    if (!query.isEmpty() && !server.isAtLeast(FIRST_MINOR)) {
-      throw new CallFailed(404, "Filtering by name, key or ID needs a server of version 1.10.0 or later.");
-    }
-    return query;
   }
 
   private static String parameter(String name, Optional<String> value) {

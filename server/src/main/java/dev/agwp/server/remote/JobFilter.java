@@ -14,8 +14,6 @@ import picocli.CommandLine.Spec;
 
 /** Which jobs a command is about. */
 final class JobFilter {
-  private static final int FIRST_MINOR_WITH_TYPES = 10;
-
   @Option(names = "--queue", paramLabel = "NAME", description = "Only jobs in this queue.")
   private String queue;
 
@@ -59,16 +57,12 @@ final class JobFilter {
   private Duration newer;
 
   boolean isGiven() {
-    return queue != null || state != null || isSearch();
+    return !labels.isEmpty() || Stream.of(queue, state, type, commit, worker, outcome, error, text, older, newer).anyMatch(Objects::nonNull);
   }
 
   /** As "$REASON $DETAIL" is where neither is set. */
   boolean hasBlankText() {
     return text != null && text.isBlank();
-  }
-
-  private boolean isSearch() {
-    return isStateAnOutcome() || !labels.isEmpty() || Stream.of(type, commit, worker, outcome, error, text, older, newer).anyMatch(Objects::nonNull);
   }
 
   /** Tables show the outcome as the state of a succeeded job, so --state accepts it too. */
@@ -80,21 +74,18 @@ final class JobFilter {
   ObjectNode fields(Server server) {
     ObjectNode fields = Server.JSON.createObjectNode().put("queue", queue).put("state", state).put("worker", worker).put("error_reason", error)
         .put("text", text).put("outcome", outcome).put("type", type);
-    if (type != null && !server.isAtLeast(FIRST_MINOR_WITH_TYPES)) {
-      throw new CallFailed(404, "Filtering by type needs a server of version 1.10.0 or later.");
-    }
     if (isStateAnOutcome()) {
       fields.put("state", "succeeded").put("outcome", state);
     }
-    if (isSearch()) {
-      // A server before 1.7.0 would ignore these and answer other jobs; this it refuses. The others tell their time with it.
+    if (older != null || newer != null) {
+      // Ages count from the server's time, which the response to this cheap request provides.
       server.get("/v1/events");
       fields.put("created_before", older == null ? null : server.now().minus(older).toString());
       fields.put("created_after", newer == null ? null : server.now().minus(newer).toString());
-      labels.forEach(label -> fields.withArrayProperty("labels").add(label));
-      if (commit != null) {
-        fields.withArrayProperty("labels").add("commit=" + ShortIds.commit(server, commit, command));
-      }
+    }
+    labels.forEach(label -> fields.withArrayProperty("labels").add(label));
+    if (commit != null) {
+      fields.withArrayProperty("labels").add("commit=" + ShortIds.commit(server, commit, command));
     }
     return fields.removeNulls();
   }

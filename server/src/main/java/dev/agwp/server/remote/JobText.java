@@ -19,9 +19,8 @@ final class JobText {
     return job.path(job.hasNonNull("outcome") ? "outcome" : "state").asText();
   }
 
-  /** A server before 1.9.0 reports only {@code attempts}, which also counts released claims and advances after a restore. */
   static String tries(JsonNode job) {
-    return job.path(job.hasNonNull("attempts_used") ? "attempts_used" : "attempts").asText() + "/" + job.path("max_attempts").asText();
+    return job.path("attempts_used").asText() + "/" + job.path("max_attempts").asText();
   }
 
   /** Returns the name, or the type and a preview of the payload if the job has no name. */

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.cli.DurationOption;
 import dev.agwp.server.cli.ProgressLine;
 import dev.agwp.server.cli.Table;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -203,9 +202,7 @@ abstract class JobsChange extends RemoteCommand {
       ObjectNode release = Server.JSON.createObjectNode().put("worker", holder.substring(holder.lastIndexOf('|') + 1))
           .put("fencing_token", job.path("attempts").asLong()).put("delay_seconds", delay.toSeconds());
       try {
-        if (server.post("/v1/jobs/" + id + "/release", release).path("run_at").equals(job.path("run_at"))) {
-          throw new CallFailed(HttpURLConnection.HTTP_OK, id + " was released without a delay: --delay needs a server of 1.9.0 or later.");
-        }
+        server.post("/v1/jobs/" + id + "/release", release);
         return true;
       } catch (CallFailed failed) {
         if (!failed.isNotFound()) {
@@ -235,12 +232,7 @@ abstract class JobsChange extends RemoteCommand {
       if (priority == null && runAt == null) {
         throw wrong("Specify --priority, --run-at or both");
       }
-      return which.put("priority", priority).put("run_at", runAt == null ? null : rfc3339(runAt));
-    }
-
-    /** Rewrites the forms that date prints, which a server before 1.9.0 rejects. The server validates the result. */
-    private static String rfc3339(String time) {
-      return time.replaceFirst("^(\\d{4}-\\d\\d-\\d\\d) ", "$1T").replaceFirst(" ?([+-]\\d\\d):?(\\d\\d)$", "$1:$2");
+      return which.put("priority", priority).put("run_at", runAt);
     }
   }
 

@@ -90,7 +90,7 @@ public final class JobsCommand implements Runnable {
       }
       Table table = fields(job);
       if (job.path("attempts").asLong() > 0) {
-        server.listIfSupported("/v1/jobs/" + Server.encoded(id) + "/steps?page_size=1000", "steps").orElse(List.of())
+        server.list("/v1/jobs/" + Server.encoded(id) + "/steps?page_size=1000", "steps")
             .forEach(step -> table.row("step " + step.path("name").asText(), JobText.step(step)));
       }
       return table;

@@ -31,11 +31,6 @@ final class JunitArtifacts {
       }
     } catch (IOException unreadable) {
       messages.accept("Warning: the JUnit report lacks tests of job " + jobId + ": " + unreadable.getMessage());
-    } catch (CallFailed failed) {
-      // A server before 1.10.0 stores no artifacts.
-      if (!failed.isNotFound()) {
-        throw failed;
-      }
     }
     return tests;
   }

@@ -65,11 +65,6 @@ public final class QueuesCommand extends QueueListing {
       }
       JsonNode queue = server.patch("/v1/queues/" + Server.encoded(name), settings);
       out().println(fields(queue).text(command().commandLine().getColorScheme().ansi()));
-      List<String> ignored = FairnessOptions.ignored(settings, queue);
-      if (!ignored.isEmpty()) {
-        err().println("The server did not apply " + String.join(", ", ignored) + ": it must be version 1.10.0 or later.");
-        return NOT_DONE;
-      }
       return DONE;
     }
   }

@@ -78,17 +78,16 @@ final class ResultReuse {
         request.withArrayProperty("queries").addObject().put("queue", check.queue()).put("input_digest", digest);
       }, () -> exclude(check, "the commit is not in this repository, so its inputs are unknown"));
     }
-    Optional<Map<String, JsonNode>> found = request.has("queries") ? find(request) : Optional.of(Map.of());
+    Map<String, JsonNode> found = request.has("queries") ? find(request) : Map.of();
     for (Check check : checks.stream().filter(each -> obstacle(each).isEmpty()).toList()) {
       // The digest covers the check's name, so it identifies the query.
-      Optional<JsonNode> job = found.map(results -> results.get(digests.get(check.name())));
+      Optional<JsonNode> job = Optional.ofNullable(found.get(digests.get(check.name())));
       if (job.isPresent() && !hasRequiredLabel(job.get())) {
         exclude(check, "its last pass ran with another sandbox or other worker options");
       } else if (job.isPresent() && evaluation.judge(check, job.get(), records).isEmpty()) {
         jobs.put(check.name(), job.get());
       } else {
-        exclude(check, found.isEmpty() ? "the server is too old to reuse results"
-            : "no signed pass of the last " + Table.length(maxAge.orElseThrow()) + " has these inputs");
+        exclude(check, "no signed pass of the last " + Table.length(maxAge.orElseThrow()) + " has these inputs");
       }
     }
   }
@@ -97,15 +96,8 @@ final class ResultReuse {
     return requiredLabel.stream().allMatch(label -> Server.items(job, "labels").map(JsonNode::asText).anyMatch(label::equals));
   }
 
-  private Optional<Map<String, JsonNode>> find(ObjectNode request) {
-    try {
-      return Optional.of(Server.items(server.ask("/v1/reusable-results/find", request), "results")
-          .collect(Collectors.toMap(result -> result.path("input_digest").asText(), result -> result.path("job"))));
-    } catch (CallFailed failed) {
-      if (failed.isNotFound()) {
-        return Optional.empty();
-      }
-      throw failed;
-    }
+  private Map<String, JsonNode> find(ObjectNode request) {
+    return Server.items(server.ask("/v1/reusable-results/find", request), "results")
+        .collect(Collectors.toMap(result -> result.path("input_digest").asText(), result -> result.path("job")));
   }
 }

@@ -31,7 +31,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +39,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -69,6 +67,7 @@ public final class Server {
   private static final int UNAVAILABLE = 503;
   private static final int TRIES_MAX = 10;
   private static final long UNTOLD_PAUSE_SECONDS_MAX = 5;
+  private static final Pattern UNSUPPORTED_VERSION = Pattern.compile("1\\.[0-9]\\.");
   private static final String NEXT = "next_page_token";
   /** Each answer that a command asks for begins with one of these. The {"status": "ok"} of a gateway does not. */
   private static final Set<String> FIRST_FIELDS =
@@ -85,6 +84,7 @@ public final class Server {
   private final Set<String> reportedIgnoredFields = new HashSet<>();
   private HttpResponse<byte[]> latest;
   private boolean hasAnswered;
+  private boolean isVersionChecked;
 
   /** @param token is called for every request, and returns an empty string for none */
   Server(URI base, Supplier<String> token, HttpClient http, Duration answerMax, CommandSpec command) {
@@ -127,26 +127,15 @@ public final class Server {
 
   /** @throws CallFailed when it refuses, or does not answer */
   public JsonNode get(String path) {
-    return call("GET", path, null);
-  }
-
-  /**
-   * Whether the server is at least this minor release of version 1.
-   *
-   * @throws CallFailed if the server does not respond
-   */
-  public boolean isAtLeast(int minor) {
-    exchange(request("/").header("Accept", "application/json"), Set.of(TOO_MANY_REQUESTS));
-    if (latest.statusCode() >= SERVER_ERROR) {
-      throwIfRejected(parsedResponse());
-    }
-    Matcher version = Pattern.compile("(\\d{1,9})\\.(\\d{1,9})").matcher(parsedResponse().path("version").asText());
-    return version.lookingAt() && (Integer.parseInt(version.group(1)) > 1 || Integer.parseInt(version.group(2)) >= minor);
+    exchange(jsonRequest("GET", path, null), Set.of(TOO_MANY_REQUESTS));
+    checkVersionOfResponse();
+    return message();
   }
 
   /** As {@link #get}, for a response of any media type. */
   byte[] download(String path) {
     exchange(request(path), Set.of(TOO_MANY_REQUESTS));
+    checkVersionOfResponse();
     if (latest.statusCode() >= REDIRECTED) {
       throwIfRejected(parsedResponse());
     }
@@ -164,6 +153,7 @@ public final class Server {
 
   /** As {@link #post}, of a call that changes nothing. */
   public JsonNode ask(String path, JsonNode body) {
+    checkVersion();
     return call("POST", path, body);
   }
 
@@ -173,6 +163,7 @@ public final class Server {
   }
 
   private JsonNode change(String method, String path, JsonNode body) {
+    checkVersion();
     try {
       return call(method, path, body);
     } catch (CallFailed failed) {
@@ -192,27 +183,15 @@ public final class Server {
         .flatMap(page -> items(page, field));
   }
 
-  /** Returns the recently seen workers, or nothing if the server is older than 1.9.0 and cannot list them. */
-  Optional<List<JsonNode>> workers() {
-    return listIfSupported("/v1/workers?page_size=1000", "workers");
-  }
-
-  /** As {@link #list}, but returns nothing if the response is 404, as from a server that lacks the operation. */
-  Optional<List<JsonNode>> listIfSupported(String path, String field) {
-    try {
-      return Optional.of(list(path, field).toList());
-    } catch (CallFailed failed) {
-      // The 404 may also come from a proxy that forwards only the paths it knows.
-      if (latest != null && latest.statusCode() == NOT_FOUND) {
-        return Optional.empty();
-      }
-      throw failed;
-    }
+  /** Returns the recently seen workers. */
+  List<JsonNode> workers() {
+    return list("/v1/workers?page_size=1000", "workers").toList();
   }
 
   /** Worth waiting for, since a list that breaks off must be begun anew. */
   private JsonNode nextPage(String path, String pageToken) {
-    JsonNode page = call("GET", path + "&page_token=" + encoded(pageToken), null, Set.of(TOO_MANY_REQUESTS, UNAVAILABLE));
+    exchange(jsonRequest("GET", path + "&page_token=" + encoded(pageToken), null), Set.of(TOO_MANY_REQUESTS, UNAVAILABLE));
+    JsonNode page = message();
     if (pageToken.equals(page.path(NEXT).textValue())) {
       throw CallFailed.withoutAnswer(base + " returned the same page again. Check for a cache or proxy that ignores the query string.");
     }
@@ -243,21 +222,66 @@ public final class Server {
     return HttpRequest.newBuilder(URI.create(base.toString().replaceFirst("/+$", "") + path));
   }
 
-  private JsonNode call(String method, String path, JsonNode body) {
-    return call(method, path, body, Set.of(TOO_MANY_REQUESTS));
+  private HttpRequest.Builder jsonRequest(String method, String path, JsonNode body) {
+    return request(path).header("Accept", "application/json").header("Content-Type", "application/json")
+        .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body.toString()));
   }
 
-  /** @param passing the statuses after which it asks again: with those the server has changed nothing */
-  private JsonNode call(String method, String path, JsonNode body, Set<Integer> passing) {
-    HttpRequest.Builder request = request(path).header("Accept", "application/json").header("Content-Type", "application/json")
-        .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body.toString()));
-    exchange(request, passing);
+  private JsonNode call(String method, String path, JsonNode body) {
+    exchange(jsonRequest(method, path, body), Set.of(TOO_MANY_REQUESTS));
+    return message();
+  }
+
+  /** Returns the body of the latest response, unless that response is an error. */
+  private JsonNode message() {
     warnAboutIgnoredFields();
     JsonNode message = parsedResponse();
     throwIfRejected(message);
     return message;
   }
 
+  /** A read changes nothing, so the check can follow it. The response of a current server then makes the check free. */
+  private void checkVersionOfResponse() {
+    if (latest.statusCode() < SERVER_ERROR && latest.statusCode() != TOO_MANY_REQUESTS) {
+      HttpResponse<byte[]> response = latest;
+      checkVersion();
+      latest = response;
+    }
+  }
+
+  /**
+   * Rejects a server before 1.10.0, which would ignore the fields and filters that it does not know. A proxy's page at / hides the version, and is
+   * no reason to stop.
+   */
+  private void checkVersion() {
+    if (isVersionChecked) {
+      return;
+    }
+    exchange(jsonRequest("GET", "/", null), Set.of(TOO_MANY_REQUESTS));
+    if (isVersionChecked) {
+      return;
+    }
+    JsonNode root = parsedResponse();
+    String version = root.path("version").asText();
+    if (root.path("name").asText().equals("AGWP") && UNSUPPORTED_VERSION.matcher(version).lookingAt()) {
+      throw tooOld(Table.printable(version), "Upgrade the server.");
+    }
+    if (isProblem(root)) {
+      if (latest.statusCode() == NOT_FOUND) {
+        // A supported server responds in the same way to a URL with a wrong path.
+        throw tooOld("older than 1.6.0", base.getPath().matches("/*") ? "Upgrade the server." : "Upgrade the server, or correct the URL's path.");
+      }
+      throwIfRejected(root);
+    }
+    isVersionChecked = latest.statusCode() < SERVER_ERROR && latest.statusCode() != TOO_MANY_REQUESTS;
+  }
+
+  private CallFailed tooOld(String version, String remedy) {
+    return new CallFailed(CallFailed.NOT_IMPLEMENTED,
+        program() + " needs AGWP server 1.10.0 or later, but " + base + " is " + version + ". " + remedy);
+  }
+
+  /** @param passing the statuses after which it asks again: with those the server has changed nothing */
   private void exchange(HttpRequest.Builder request, Set<Integer> passing) {
     latest = send(request);
     for (int tries = 1; passing.contains(latest.statusCode()) && tries < TRIES_MAX; tries++) {
@@ -287,8 +311,13 @@ public final class Server {
     }
     // The time-out of a request would end with the headers of its answer.
     CompletableFuture<HttpResponse<byte[]>> answer = http.sendAsync(request.build(), BodyHandlers.ofByteArray());
+    // A server that was unavailable may return as another release.
+    boolean wasVersionChecked = isVersionChecked;
+    isVersionChecked = false;
     try {
-      return answer.get(answerMax.toMillis(), TimeUnit.MILLISECONDS);
+      HttpResponse<byte[]> response = answer.get(answerMax.toMillis(), TimeUnit.MILLISECONDS);
+      isVersionChecked = response.headers().firstValue("Agwp-Version").isPresent() || (wasVersionChecked && response.statusCode() < SERVER_ERROR);
+      return response;
     } catch (ExecutionException failed) {
       throw noAnswer(failed.getCause());
     } catch (TimeoutException late) {
@@ -311,8 +340,7 @@ public final class Server {
 
   private void throwIfRejected(JsonNode message) {
     boolean isRefused = latest.statusCode() >= REDIRECTED;
-    boolean isOfTheContract =
-        isRefused ? message.path("code").isTextual() && message.path("detail").isTextual() : FIRST_FIELDS.stream().anyMatch(message::hasNonNull);
+    boolean isOfTheContract = isRefused ? isProblem(message) : FIRST_FIELDS.stream().anyMatch(message::hasNonNull);
     if (!isOfTheContract) {
       String what = base + " returned " + latest.statusCode() + ", which is not an AGWP response. ";
       throw latest.statusCode() >= SERVER_ERROR ? CallFailed.unheard(what + "If it came from a proxy, check that the server is running.")
@@ -326,6 +354,10 @@ public final class Server {
           : nextStep(message.path("code").asText());
       throw new CallFailed(latest.statusCode(), (detail.replaceFirst("\\.?$", ". ") + advice).strip(), false, message);
     }
+  }
+
+  private static boolean isProblem(JsonNode message) {
+    return message.path("code").isTextual() && message.path("detail").isTextual();
   }
 
   /** Its numbers are exact, unless one has an exponent that no BigDecimal can have: then they are doubles. */

@@ -97,7 +97,7 @@ final class ServerChecks {
     List<JsonNode> asked = mayHaveCallers(queues).map(name -> QueuesCommand.one(server, name)).toList();
     check("fencing", callers(asked, "unfenced_calls"), "no calls without a fencing token in the last 30 "
         + "days", "calls without a fencing token in the last 30 days by ",
-        "Upgrade their SDKs to 1.1.0 or later.");
+        "Upgrade their SDKs, or make them send fencing_token.");
     check("evidence", callers(asked, "attestation_faults"), "no invalid attestations",
         "a queue that requires attestations would reject those from ",
         "For the reasons, see attestation_faults in " + server.program() + " queues show QUEUE.");
@@ -107,21 +107,20 @@ final class ServerChecks {
         : Finding.warning("retention", kept + " finished jobs are stored. To delete old jobs, use for example serve --retain-succeeded 30d."));
   }
 
-  /** Ignores jobs that wait for a limit of their key, if the server reports the difference. Missing if no job waits. */
+  /** Ignores jobs that wait for a limit of their key. Missing if no job waits. */
   private static JsonNode readyAge(JsonNode queue) {
-    return queue.path(queue.has("demand") ? "oldest_ready_age_seconds" : "oldest_claimable_age_seconds");
+    return queue.path("oldest_ready_age_seconds");
   }
 
   /** Never reports a fault, which would change the exit status for servers whose workers start on demand. */
   private void workers(Stream<String> queuesWithWaitingJobs) {
     try {
-      server.workers().ifPresent(workers -> {
-        Instant cutoff = server.now().minus(WORKER_SILENCE_MAX);
-        Set<String> served = workers.stream().filter(worker -> Instant.parse(worker.path("last_seen_at").asText()).isAfter(cutoff))
-            .flatMap(worker -> Server.items(worker, "queues")).map(JsonNode::asText).collect(Collectors.toSet());
-        check("workers", queuesWithWaitingJobs.filter(queue -> !served.contains(queue)), "every unpaused queue with waiting jobs has a worker",
-            "jobs are waiting, but no worker was seen in the last 2 minutes, in ", "Start a worker, or check the queue's name.");
-      });
+      List<JsonNode> workers = server.workers();
+      Instant cutoff = server.now().minus(WORKER_SILENCE_MAX);
+      Set<String> served = workers.stream().filter(worker -> Instant.parse(worker.path("last_seen_at").asText()).isAfter(cutoff))
+          .flatMap(worker -> Server.items(worker, "queues")).map(JsonNode::asText).collect(Collectors.toSet());
+      check("workers", queuesWithWaitingJobs.filter(queue -> !served.contains(queue)), "every unpaused queue with waiting jobs has a worker",
+          "jobs are waiting, but no worker was seen in the last 2 minutes, in ", "Start a worker, or check the queue's name.");
     } catch (CallFailed failed) {
       findings.add(Finding.warning("workers", "not checked: " + failed.getMessage()));
     }

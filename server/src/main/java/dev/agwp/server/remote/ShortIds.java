@@ -20,7 +20,6 @@ final class ShortIds {
 
   /** The end of a UUID. With fewer characters, a typing error could select an unrelated job. */
   private static final Pattern JOB_SUFFIX = Pattern.compile("[\\p{XDigit}-]{" + Table.SHORT_ID_LENGTH + ",35}");
-  private static final int FIRST_MINOR_WITH_ID_SUFFIX = 10;
   private static final int MAX_LISTED = 10;
   private static final int SHA_1_DIGITS = 40;
   private static final int SHA_256_DIGITS = 64;
@@ -80,9 +79,7 @@ final class ShortIds {
   }
 
   private static List<JsonNode> jobsEndingWith(Server server, String suffix) {
-    // An older server cannot filter by ID, so it lists all jobs.
-    String path = "/v1/jobs?page_size=1000" + (server.isAtLeast(FIRST_MINOR_WITH_ID_SUFFIX) ? "&id_suffix=" + suffix : "");
-    return accessibleJobs(server, path).filter(job -> job.path("job_id").asText().endsWith(suffix)).limit(MAX_LISTED + 1L).toList();
+    return accessibleJobs(server, "/v1/jobs?page_size=1000&id_suffix=" + suffix).limit(MAX_LISTED + 1L).toList();
   }
 
   /** A token that is restricted to queues can list only one queue at a time. */

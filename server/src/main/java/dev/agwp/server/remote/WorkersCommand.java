@@ -12,9 +12,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code agwp workers}. */
-@Command(name = "workers", description = {
-    "Lists workers that were seen in the last 10 minutes, hold jobs, or called without a fencing token in the last 30 days.",
-    "A server before 1.9.0 does not report idle workers."})
+@Command(name = "workers",
+    description = "Lists workers that were seen in the last 10 minutes, hold jobs, or called without a fencing token in the last 30 days.")
 public final class WorkersCommand extends Listing {
   @Option(names = "--busy", description = "List only workers that hold jobs. With --json, the output is empty if no job is claimed.")
   private boolean busy;
@@ -28,7 +27,7 @@ public final class WorkersCommand extends Listing {
         .flatMap(queue -> Server.items(queue, "unfenced_calls"))
         .forEach(caller -> count(workers, AuditLog.caller(caller), "unfenced_calls", caller.path("calls").asLong(), "last_unfenced_at",
             caller.path("last_at").asText()));
-    server.workers().ifPresent(seen -> seen.forEach(info -> addContact(workers, info)));
+    server.workers().forEach(info -> addContact(workers, info));
     return workers.values().stream().filter(worker -> !busy || worker.has("claims")).map(JsonNode.class::cast).toList();
   }
 

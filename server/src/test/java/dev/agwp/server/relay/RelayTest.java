@@ -9,10 +9,12 @@ import dev.agwp.server.testing.AgwpCommand.Ran;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.faults.Gateway;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class RelayTest {
@@ -33,6 +35,22 @@ final class RelayTest {
       assertThat(database.rows("select options->'submission'->>'request_id' from job order by seq")).isEqualTo(ids);
       assertThat(database.rows("select payload from job order by seq")).containsExactly("{}", "{}", payload, "{}");
       assertThat(application.number("select count(*) from agwp_outbox")).isZero();
+    }
+  }
+
+  @Test
+  void rows_stay_in_the_outbox_if_the_server_is_too_old() throws Exception {
+    try (TestDatabase database = TestDatabase.sqlite(); TestDatabase application = Outboxes.ofSameKindAs(database);
+        Gateway gateway = new Gateway(database.serve())) {
+      gateway.answers(call -> call.startsWith("GET / "), 200, "{\"name\": \"AGWP\", \"version\": \"1.9.0\"}");
+      Outboxes.insert(application, JOB);
+
+      Ran relay = AgwpCommand.here("relay", "--once", "--source", application.url(), "--server", gateway.uri().toString());
+
+      assertThat(relay.status()).isOne();
+      assertThat(relay.err()).contains("needs AGWP server 1.10.0 or later");
+      assertThat(database.number("select count(*) from job")).isZero();
+      assertThat(application.number("select count(*) from agwp_outbox where error is null")).isOne();
     }
   }
 

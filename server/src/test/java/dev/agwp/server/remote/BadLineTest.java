@@ -76,7 +76,7 @@ final class BadLineTest {
   @Test
   void a_page_that_comes_again_ends_a_list() {
     AtomicInteger pages = new AtomicInteger();
-    gateway.answers(call -> pages.incrementAndGet() <= 2, 200, "{\"queues\": [], \"next_page_token\": \"t\"}");
+    gateway.answers(call -> call.startsWith("GET /v1/queues") && pages.incrementAndGet() <= 2, 200, "{\"queues\": [], \"next_page_token\": \"t\"}");
 
     assertThat(call("queues").err()).contains("returned the same page again");
   }

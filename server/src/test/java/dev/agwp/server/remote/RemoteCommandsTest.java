@@ -232,6 +232,7 @@ final class RemoteCommandsTest {
       String page = call.getRequestURI().toString().replaceFirst("page_size=\\d+", "page_size=1");
       byte[] body = (status == 200 ? api.get(page).ok().toString() : "later").getBytes(StandardCharsets.UTF_8);
       call.getResponseHeaders().add("Retry-After", "Thu, 01 Jan 2026 00:00:00 GMT");
+      call.getResponseHeaders().add("Agwp-Version", "2.0.0");
       call.sendResponseHeaders(status, body.length);
       call.getResponseBody().write(body);
       call.close();

@@ -91,7 +91,7 @@ final class DatabaseChecks {
   private static JsonNode schema(Database database) {
     if (!database.isCurrent()) {
       return Finding.warning("schema",
-          "does not match this release. A server migrates an older schema at start-up, and can run on a newer one.");
+          "does not match this release. A server migrates an older schema at start-up. A newer schema needs the release that migrated it.");
     }
     String missing = Damage.missing(database).entrySet().stream().map(each -> each.getKey() + " (" + each.getValue() + ")")
         .collect(Collectors.joining(", "));

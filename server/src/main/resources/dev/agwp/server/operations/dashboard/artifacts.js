@@ -23,15 +23,10 @@ export async function artifactsCard(job) {
 }
 
 /**
- * During an upgrade, the request may reach a replica that does not have the operation.
- *
  * @param {{ job_id: string }} job
  * @returns {Promise<Artifact[]>}
  */
-export const artifactsOf = (job) => all(`${jobPath(job.job_id)}/artifacts`, 'artifacts', {}).catch(noneIfNotFound);
-
-/** @param {{ code?: string }} error */
-const noneIfNotFound = (error) => (error.code === 'not_found' ? [] : Promise.reject(error));
+export const artifactsOf = (job) => all(`${jobPath(job.job_id)}/artifacts`, 'artifacts', {});
 
 /** @param {Artifact} artifact */
 export function download(artifact) {

@@ -27,16 +27,13 @@ export async function childrenCard(job, total) {
   const counts = everywhere ?? (await countByStatus(filters));
   /** @type {{ jobs: Job[], next_page_token?: string }} */
   const page = await get('/v1/jobs', { ...filters, ...filterOf(view.status), page_size: PAGE_SIZE, page_token: view.tokens.at(-1) });
-  const rows = page.jobs
-    // During an upgrade, an older replica ignores the filter.
-    .filter((child) => child.parent_id === job.job_id)
-    .map((child) => [
-      jobLink(child),
-      statusBadge(statusOf(child)),
-      link(child.queue, 'queues', child.queue),
-      duration(runTime(child)),
-      listLine(child),
-    ]);
+  const rows = page.jobs.map((child) => [
+    jobLink(child),
+    statusBadge(statusOf(child)),
+    link(child.queue, 'queues', child.queue),
+    duration(runTime(child)),
+    listLine(child),
+  ]);
   const found = STATUS_FILTERS.reduce((sum, [status]) => sum + (counts.get(status) ?? 0), 0);
   const cause = everywhere ? 'deleted' : `your token is limited to specific queues, so only ${job.queue} was searched`;
   return card(

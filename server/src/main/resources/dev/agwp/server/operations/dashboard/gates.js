@@ -55,12 +55,8 @@ export async function findGates(filters, gatesMax) {
   return { gates, next };
 }
 
-/** During an upgrade, the request may reach a replica that has no gates. @param {number} gatesMax */
-export const recentGates = (gatesMax) =>
-  findGates({}, gatesMax).then(
-    ({ gates }) => gates,
-    (error) => (error.code === 'not_found' ? [] : Promise.reject(error)),
-  );
+/** @param {number} gatesMax */
+export const recentGates = async (gatesMax) => (await findGates({}, gatesMax)).gates;
 
 /**
  * @param {Gate[]} gates

@@ -64,9 +64,7 @@ function commitOf({ words, labels }) {
 /** Returns the commit that the search names, if it has a gate. @param {Parameters} parameters */
 export async function gatedCommit(parameters) {
   const commit = commitOf(parameters);
-  // During an upgrade, the request may reach a replica that has no gates.
-  const noGates = (/** @type {{ code?: string }} */ error) => (error.code === 'not_found' ? undefined : Promise.reject(error));
-  const first = commit ? await list('/v1/gates', 'gates', { commit, page_size: 1 }).next().catch(noGates) : undefined;
+  const first = commit ? await list('/v1/gates', 'gates', { commit, page_size: 1 }).next() : undefined;
   return first?.value ? commit : undefined;
 }
 

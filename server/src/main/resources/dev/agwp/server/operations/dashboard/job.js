@@ -166,7 +166,7 @@ function details(job) {
     Message: stripAnsi(job.status_message ?? ''),
     'Waiting for': job.waiting_for && (WAITING_FOR[job.waiting_for] ?? job.waiting_for),
     Worker: job.claimed_by,
-    Attempts: `${job.attempts_used ?? job.attempts} of ${job.max_attempts}`,
+    Attempts: `${job.attempts_used} of ${job.max_attempts}`,
     Duration: duration(runTime(job)),
     Enqueued: when(job.created_at),
     'Claimable from': job.state === 'queued' && when(job.run_at),

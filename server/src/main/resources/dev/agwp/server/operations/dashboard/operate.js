@@ -91,9 +91,8 @@ function fairness(queue) {
   /** @param {Record<string, string>} chosen */
   const save = async (chosen) => {
     const numbers = Object.keys(KEY_RATE).map((name) => [name, Number(chosen[name] || EMPTY[name] || 0)]);
-    const updated = await patch(`/v1/queues/${encodeURIComponent(queue.queue)}`, { fair: chosen.fair === 'true', ...Object.fromEntries(numbers) });
-    // During an upgrade, an older replica drops these settings.
-    return updated.demand === undefined ? 'Nothing was changed: fair queues need a server of version 1.10.0 or later.' : `Updated ${queue.queue}.`;
+    await patch(`/v1/queues/${encodeURIComponent(queue.queue)}`, { fair: chosen.fair === 'true', ...Object.fromEntries(numbers) });
+    return `Updated ${queue.queue}.`;
   };
   return action(
     'Set fairness',

@@ -15,8 +15,7 @@ export async function loadPermissions() {
     if (error.code === 'permission_denied') {
       throw new CannotRead('This token lacks the scope read, which the dashboard needs.');
     }
-    // During an upgrade, the request may reach a replica that lacks the operation.
-    return error.code === 'not_found' ? undefined : Promise.reject(error);
+    throw error;
   });
 }
 

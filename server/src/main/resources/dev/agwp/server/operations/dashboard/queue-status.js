@@ -26,11 +26,11 @@ export const workersOf = ({ queue }, workers) => workers.filter((worker) => work
 export const deadLetterSources = ({ queue }, queues) => queues.filter((each) => each.dead_letter_queue === queue).map((each) => each.queue);
 
 /**
- * Returns how many seconds the oldest job has waited, ignoring jobs that wait for a limit of their key. A server without `demand` cannot do that.
+ * Returns how many seconds the oldest job has waited, ignoring jobs that wait for a limit of their key.
  *
  * @param {Queue} queue
  */
-export const readyAge = (queue) => (queue.demand === undefined ? queue.oldest_claimable_age_seconds : queue.oldest_ready_age_seconds) ?? 0;
+export const readyAge = (queue) => queue.oldest_ready_age_seconds ?? 0;
 
 /**
  * @param {Queue} queue

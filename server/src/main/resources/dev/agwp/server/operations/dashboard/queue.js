@@ -84,7 +84,7 @@ function tiles({ queue, depth, oldest_claimable_age_seconds: age }) {
 }
 
 /** @param {Queue} queue */
-const demand = (queue) => queue.demand !== undefined && h('span', { class: 'muted' }, `Demand: ${count(queue.demand, 'job')} running or ready`);
+const demand = (queue) => h('span', { class: 'muted' }, `Demand: ${count(queue.demand, 'job')} running or ready`);
 
 /** @param {string} queue */
 async function deadJobsCard(queue) {

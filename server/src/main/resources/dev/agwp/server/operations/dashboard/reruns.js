@@ -74,8 +74,7 @@ export async function rerunsNotice(job) {
     const { job_id, queue, created_at, finished_at } = found[i];
     if (finished_at) {
       const copies = await newestJobs({ queue, rerun_of: job_id, created_after: created_at });
-      // During an upgrade, an older replica ignores the filter.
-      found.push(...copies.jobs.filter((copy) => copy.rerun_of === job_id));
+      found.push(...copies.jobs);
       isComplete &&= copies.isComplete;
     }
   }

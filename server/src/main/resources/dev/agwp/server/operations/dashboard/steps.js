@@ -34,15 +34,10 @@ export async function stepCards(job) {
 }
 
 /**
- * During an upgrade, the request may reach a replica that does not have the operation.
- *
  * @param {Job} job
  * @returns {Promise<Step[]>}
  */
-const stepsOf = (job) =>
-  all(`${jobPath(job.job_id)}/steps`, 'steps', {}).catch((/** @type {{ code?: string }} */ error) =>
-    error.code === 'not_found' ? [] : Promise.reject(error),
-  );
+const stepsOf = (job) => all(`${jobPath(job.job_id)}/steps`, 'steps', {});
 
 /** A long value is collapsed. @param {Step} step */
 function value(step) {

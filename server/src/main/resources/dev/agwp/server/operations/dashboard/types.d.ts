@@ -29,7 +29,7 @@ export interface Job {
   created_at: string;
   updated_at: string;
   after?: string[];
-  attempts_used?: number;
+  attempts_used: number;
   attestation_digest?: string;
   attestation_key_id?: string;
   claimed_at?: string;
@@ -131,7 +131,7 @@ export interface Queue {
   depth: Record<'queued' | 'claimed' | 'passed' | 'failed' | 'dead' | 'cancelled', number>;
   oldest_claimable_age_seconds?: number;
   oldest_ready_age_seconds?: number;
-  demand?: number;
+  demand: number;
   dead_letter_queue?: string;
 }
 

@@ -28,6 +28,7 @@ public final class Gateway implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final HttpServer listener;
   private volatile Instead instead = new Instead(call -> false, BREAKS, "");
+  private volatile boolean hidesVersion;
 
   private record Instead(Predicate<String> of, int status, String body) {}
 
@@ -52,6 +53,11 @@ public final class Gateway implements AutoCloseable {
     instead = new Instead(calls, status, body);
   }
 
+  /** Makes the responses look like those of a 1.x server. */
+  public void hideVersionHeader() {
+    hidesVersion = true;
+  }
+
   private void passOn(HttpExchange call) throws IOException {
     try (call) {
       if ("text/event-stream".equals(call.getRequestHeaders().getFirst("Accept"))) {
@@ -67,6 +73,9 @@ public final class Gateway implements AutoCloseable {
       if (!isKept || own.status() != BREAKS) {
         byte[] told = isKept ? own.body().getBytes(StandardCharsets.UTF_8) : answer.body();
         answer.headers().firstValue("Content-Type").ifPresent(type -> call.getResponseHeaders().set("Content-Type", type));
+        if (!isKept && !hidesVersion) {
+          answer.headers().firstValue("Agwp-Version").ifPresent(version -> call.getResponseHeaders().set("Agwp-Version", version));
+        }
         call.sendResponseHeaders(isKept ? own.status() : answer.statusCode(), told.length);
         call.getResponseBody().write(told);
       }
