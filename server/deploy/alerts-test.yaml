@@ -16,7 +16,7 @@ tests:
       - {series: agwp_database_bytes, values: 9x60}
       - {series: 'agwp_operation_seconds_count{operation="claimJob", outcome="ok"}', values: 0+1000x60}
       - {series: 'agwp_operation_seconds_count{operation="claimJob", outcome="unavailable"}', values: 0+1x60}
-      - {series: 'agwp_queue_oldest_claimable_age_seconds{queue="q", instance="a"}', values: 500x60}
+      - {series: 'agwp_queue_oldest_ready_age_seconds{queue="q", instance="a"}', values: 500x60}
       - {series: 'agwp_queue_depth{queue="q", state="dead"}', values: 50x60}
       - {series: agwp_leases_expired_total, values: 7x60}
       - {series: 'agwp_lease_left_seconds_bucket{queue="q", le="5.0"}', values: 0+1x60}
@@ -41,8 +41,8 @@ tests:
       - {series: agwp_database_bytes, values: 9x60}
       - {series: 'agwp_operation_seconds_count{operation="claimJob", outcome="ok"}', values: 0+1000x60}
       - {series: 'agwp_operation_seconds_count{operation="claimJob", outcome="unavailable"}', values: 0+20x60}
-      - {series: 'agwp_queue_oldest_claimable_age_seconds{queue="q", instance="a"}', values: 700x60}
-      - {series: 'agwp_queue_oldest_claimable_age_seconds{queue="q", instance="b"}', values: 700x60}
+      - {series: 'agwp_queue_oldest_ready_age_seconds{queue="q", instance="a"}', values: 700x60}
+      - {series: 'agwp_queue_oldest_ready_age_seconds{queue="q", instance="b"}', values: 700x60}
       - {series: 'agwp_queue_depth{queue="q", state="dead"}', values: 0+1x60}
       - {series: agwp_leases_expired_total, values: 0+1x60}
       - {series: 'agwp_lease_left_seconds_bucket{queue="q", le="5.0"}', values: 0+10x60}
@@ -67,30 +67,18 @@ tests:
           - {labels: '{alertname="AgwpOldTransaction"}', value: 1}
           - {labels: '{alertname="AgwpRetentionBehind"}', value: 1}
           - {labels: '{alertname="AgwpCertificateEnds"}', value: 1}
-  - name: jobs that wait only for their key do not fire AgwpJobsWait, even beside an older replica
+  - name: jobs that wait only for their key do not fire AgwpJobsWait
     interval: 1m
     input_series:
-      - {series: 'agwp_queue_oldest_claimable_age_seconds{queue="keyed", instance="old"}', values: 700x20}
-      - {series: 'agwp_queue_oldest_claimable_age_seconds{queue="keyed", instance="new"}', values: 700x20}
-      - {series: 'agwp_queue_oldest_ready_age_seconds{queue="keyed", instance="new"}', values: 0x20}
-      - {series: 'agwp_queue_oldest_claimable_age_seconds{queue="stalled", instance="new"}', values: 900x20}
-      - {series: 'agwp_queue_oldest_ready_age_seconds{queue="stalled", instance="new"}', values: 700x20}
+      - {series: 'agwp_queue_oldest_claimable_age_seconds{queue="keyed"}', values: 700x20}
+      - {series: 'agwp_queue_oldest_ready_age_seconds{queue="keyed"}', values: 0x20}
+      - {series: 'agwp_queue_oldest_claimable_age_seconds{queue="stalled"}', values: 900x20}
+      - {series: 'agwp_queue_oldest_ready_age_seconds{queue="stalled"}', values: 700x20}
     promql_expr_test:
       - expr: count by (queue) (ALERTS{alertname="AgwpJobsWait", alertstate="firing"})
         eval_time: 10m
         exp_samples:
           - {labels: '{queue="stalled"}', value: 1}
-  - name: AgwpJobsWait keeps firing through an upgrade and a rollback
-    interval: 1m
-    input_series:
-      - {series: 'agwp_queue_oldest_claimable_age_seconds{queue="q", instance="old"}', values: 700x11 stale _x5 700x11}
-      - {series: 'agwp_queue_oldest_claimable_age_seconds{queue="q", instance="new"}', values: _x10 700x9 stale}
-      - {series: 'agwp_queue_oldest_ready_age_seconds{queue="q", instance="new"}', values: _x10 700x9 stale}
-    promql_expr_test:
-      - expr: count_over_time(ALERTS{alertname="AgwpJobsWait", alertstate="firing"}[20m30s])
-        eval_time: 26m
-        exp_samples:
-          - {labels: '{alertname="AgwpJobsWait", alertstate="firing", queue="q", severity="critical"}', value: 21}
   - name: retention fails until a try after an hour, and later for good
     interval: 1m
     input_series:

@@ -33,11 +33,8 @@ groups:
           runbook: server/docs/troubleshooting.md#agwpcallsfail
 
       - alert: AgwpJobsWait
-        # Every replica reports the same values for a queue. The first gauge ignores jobs that wait for a limit of their key. The second applies only
-        # while no replica has the first, which was added in 1.10.0.
-        expr: |
-          (max by (queue) (agwp_queue_oldest_ready_age_seconds)
-            or max by (queue) (agwp_queue_oldest_claimable_age_seconds)) > 600
+        # Every replica reports the same values for a queue. The gauge ignores jobs that wait for a limit of their key.
+        expr: max by (queue) (agwp_queue_oldest_ready_age_seconds) > 600
         for: 5m
         labels:
           severity: critical
@@ -46,7 +43,7 @@ groups:
           runbook: server/docs/troubleshooting.md#agwpjobswait
 
       - alert: AgwpJobsDie
-        # The second is for what the counter misses: older servers, and queues beyond its first 100. The third is for a new queue, whose jobs may be
+        # The second is for what the counter misses: queues beyond its first 100. The third is for a new queue, whose jobs may be
         # dead before its first scrape.
         expr: |
           sum by (queue) (increase(agwp_jobs_died_total{queue!="*"}[15m])) > 10

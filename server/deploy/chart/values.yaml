@@ -28,9 +28,12 @@ tlsSecretName: ""
 insecureBehindProxy: false
 
 replicas: 3
+# The image that the servers already run, as REGISTRY/NAME:TAG. While image is the same, pods are replaced one at a time. Otherwise all old pods stop
+# before a new one starts, because different releases must not share a database.
+rollingUpdateImage: ""
 # How long a replica keeps serving after SIGTERM while traffic moves to the others. It then has 20 more seconds to stop.
 drainSeconds: 10
-# A separate port for probes, such as 8081. Recommended with thousands of workers. Images before 1.8.0 need 0.
+# A separate port for probes, such as 8081. Recommended with thousands of workers.
 healthPort: 0
 # Additional options for serve, such as [--require-fencing, --retain-succeeded=30d].
 extraArgs: []
@@ -132,7 +135,7 @@ worker:
   checkout: ""
   # Ignored with autoscaling.
   replicas: 1
-  # Scales the pods with the demand of their queues. Needs KEDA 2.12 and a server of 1.10.0 or later. See server/docs/kubernetes.md.
+  # Scales the pods with the demand of their queues. Needs KEDA 2.12. See server/docs/kubernetes.md.
   autoscaling:
     enabled: false
     minReplicas: 0

@@ -1,6 +1,6 @@
 {{/*
 "helm upgrade --reuse-values" replaces values.yaml with the values of the installed chart. Templates must therefore work without the values that
-chart 1.1.0 did not have: write (.Values.ingress).enabled, not .Values.ingress.enabled.
+an installed chart may lack: write (.Values.ingress).enabled, not .Values.ingress.enabled.
 */}}
 
 {{/* Not empty unless the value "enabled" is false. */}}

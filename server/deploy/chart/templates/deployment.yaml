@@ -15,9 +15,14 @@ metadata:
 spec:
   replicas: {{ .Values.replicas }}
   strategy:
+    {{- if and .Values.image (eq (include "agwp.image" .Values.image | fromYaml).image (.Values.rollingUpdateImage | default "")) }}
     rollingUpdate:
       maxSurge: 1
       maxUnavailable: 0
+    {{- else }}
+    # Replicas of different releases must not share a database.
+    type: Recreate
+    {{- end }}
   selector:
     matchLabels: {{- include "agwp.servers" . | nindent 6 }}
   template:

@@ -84,7 +84,7 @@ public final class ServeCommand implements Callable<Integer> {
 
   @Option(names = "--require-fencing",
       description = "Reject heartbeat, complete, fail and release without a fencing token on every queue (default: only on queues with "
-          + "require_fencing). Workers from release 1.1.0 on send the token; /metrics and getQueue report those that do not.")
+          + "require_fencing). /metrics and getQueue report the workers that do not send the token.")
   private boolean requireFencing;
 
   @Option(names = "--tls-cert", paramLabel = "FILE",
@@ -192,9 +192,7 @@ public final class ServeCommand implements Callable<Integer> {
           + "database deletes nothing and logs a warning.")
   private boolean noArchive;
 
-  @Option(names = "--compress",
-      description = "Compress new attestations and audit events (default: off). Servers before 1.7.0 cannot read them, so enable this only when no "
-          + "such server will use the database again.")
+  @Option(names = "--compress", description = "Compress new attestations and audit events (default: off).")
   private boolean compress;
 
   @Mixin

@@ -25,7 +25,7 @@ import java.net.URI;
  * @param audit what is done with checkpoints of the audit log
  * @param retention how long ended jobs are kept
  * @param webhooks where they may be sent
- * @param compress whether attestations and sealed events are stored compressed, which no server before 1.7.0 reads
+ * @param compress whether attestations and sealed events are stored compressed
  * @param otlpEndpoint where traces and metrics are sent; null for nowhere
  * @param origins whose pages may call it
  * @param jobLogBytesMax how much of each attempt's log is kept

@@ -83,7 +83,7 @@ public final class LostClaim {
 
   private static ApiException tokenRequired(String who) {
     return new ApiException(FAILED_PRECONDITION, who + " requires a fencing_token: send the job's attempts value from the claimJob response, "
-        + "1..4294967295; workers send it since release 1.1.0").because(FENCING_TOKEN_REQUIRED);
+        + "1..4294967295").because(FENCING_TOKEN_REQUIRED);
   }
 
   /** Of a job that there is none of, or that is hidden from the caller. */

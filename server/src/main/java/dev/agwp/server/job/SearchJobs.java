@@ -31,7 +31,6 @@ import java.util.stream.Stream;
 /** listJobs, listDependents, listDependencies and countJobs. */
 public final class SearchJobs {
   private static final int PAGE_SIZE_DEFAULT = 100;
-  /** Without a name: a server of release 1.4.0 beside this one must read its page tokens. */
   private static final String LIST = "";
   /** Among so many it is looked for jobs of a state first: most states are met often. */
   private static final int LATEST_MAX = 20_000;

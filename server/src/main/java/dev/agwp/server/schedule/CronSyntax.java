@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Rewrites macros, {@code ?} and wrapping ranges as plain cron, which cron-utils and therefore older servers can parse. */
+/** Rewrites macros, {@code ?} and wrapping ranges as plain cron, which cron-utils can parse. */
 final class CronSyntax {
   static final int FIELD_COUNT = 5;
   static final int DAY_OF_MONTH = 2;

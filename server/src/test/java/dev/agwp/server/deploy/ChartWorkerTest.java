@@ -86,14 +86,16 @@ final class ChartWorkerTest {
     assertThat(pod.at("/containers/0/securityContext")).isEqualTo(yaml("{allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}"));
   }
 
-  /** The Java SDK is built after the server. Its PromisedOptionsTest compares this list with the real command. */
+  /** The Java SDK is built after the server. Its WorkerCommandReferenceTest compares the reference with the real command. */
   @ParameterizedTest
   @ValueSource(strings = {Deploy.PLAIN + WORKER, Deploy.TLS + WORKER + SECRETS, Deploy.PLAIN + CHECKS})
   void ag_worker_has_every_rendered_option(String values) throws IOException {
     List<String> arguments = arguments(render(values));
+    String reference = Files.readString(Path.of("docs/command-reference.md"));
+    String section = reference.substring(reference.indexOf("\n## ag-worker\n"), reference.indexOf("\n## ag-lease\n"));
 
-    assertThat(arguments.stream().takeWhile(argument -> !argument.equals("--"))).isNotEmpty().map(option -> "ag-worker " + option.split("=", 2)[0])
-        .isSubsetOf(Files.readAllLines(Path.of("../spec/promised-names/worker-commands.txt")));
+    assertThat(arguments.stream().takeWhile(argument -> !argument.equals("--"))).isNotEmpty()
+        .allSatisfy(option -> assertThat(section).containsPattern("(?m)^\\| `(-\\w, )?" + option.split("=", 2)[0] + "[ `]"));
   }
 
   @Test
