@@ -11,8 +11,8 @@ use crate::{Client, Error, JobTypeWithResult, Refusal, job_result};
 
 /// Proxies commonly time out after 30 or 60 seconds.
 const LONG_POLL_MAX: Duration = Duration::from_secs(20);
-/// For servers before 1.7.0, which respond without waiting.
-const POLL_INTERVAL: Duration = Duration::from_secs(1);
+/// Keeps the loop from spinning after an error or an early response, for example from a server that shuts down.
+const RETRY_PAUSE: Duration = Duration::from_secs(1);
 
 impl Client {
     /// Returns the job when it has finished, or when the timeout has passed. In the second case the job has no `finished_at`.
@@ -33,7 +33,7 @@ impl Client {
                 // A proxy has no route while its servers are replaced.
                 Err(error) if !remaining().is_zero() && (error.is_transient() || error.refusal().is_some_and(Refusal::is_page_of_proxy)) => {
                     unreachable.warn_unreachable(&error);
-                    sleep(remaining().min(POLL_INTERVAL)).await;
+                    sleep(remaining().min(RETRY_PAUSE)).await;
                     continue;
                 }
                 response => response?,
@@ -42,7 +42,7 @@ impl Client {
                 return Ok(job);
             }
             if sent.elapsed() < wait {
-                sleep(remaining().min(POLL_INTERVAL)).await;
+                sleep(remaining().min(RETRY_PAUSE)).await;
             }
         }
     }

@@ -20,7 +20,7 @@ use crate::message::Message;
 use crate::object::readable;
 use crate::{Client, Error, Paged};
 
-const JSON: &str = "application/json";
+pub(crate) const JSON: &str = "application/json";
 const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
 
 /// The future of a [call](crate::calls) that is under way.
@@ -30,6 +30,7 @@ pub struct Answer<T>(BoxFuture<'static, Result<T, Error>>);
 #[derive(Clone)]
 pub(crate) struct Call {
     pub(crate) client: Client,
+    pub(crate) operation_id: &'static str,
     pub(crate) method: Method,
     /// `None` when an argument would have made it another path.
     path: Option<String>,
@@ -59,10 +60,10 @@ pub(crate) struct Paging {
 }
 
 impl Call {
-    pub(crate) fn new(client: &Client, method: Method, path: &str, arguments: &[&str]) -> Self {
+    pub(crate) fn new(client: &Client, operation_id: &'static str, method: Method, path: &str, arguments: &[&str]) -> Self {
         let repeat = if method == Method::GET { Repeat::Always } else { Repeat::Never };
         let path = path_of(path, arguments);
-        Self { client: client.clone(), method, path, query: Vec::new(), body: None, repeat, long_poll: None, of_holder: false }
+        Self { client: client.clone(), operation_id, method, path, query: Vec::new(), body: None, repeat, long_poll: None, of_holder: false }
     }
 
     /// Takes the place of what was given for that name before.
@@ -108,12 +109,7 @@ impl Call {
         Answer(Box::pin(async move {
             // Generate IDs when the call runs, so that each clone gets its own.
             let call = self.with_request_ids();
-            let json = readable(call.send(JSON).await?);
-            let response = call.read(&json)?;
-            if let Some((enqueue, request)) = call.enqueue() {
-                enqueue.check_echo(request, &json);
-            }
-            Ok(response)
+            call.read(&readable(call.send(JSON).await?))
         }))
     }
 
@@ -173,6 +169,16 @@ impl Call {
             Repeat::Always => true,
             Repeat::With(field) => self.body.as_ref().is_some_and(|body| values_at(body, field).iter().all(Option::is_some)),
             Repeat::Never => false,
+        }
+    }
+
+    /// Whether the call works on a 1.0.0 server, so that a worker can run jobs there.
+    pub(crate) fn is_core(&self) -> bool {
+        match self.operation_id {
+            "claimJob" | "heartbeatJob" | "heartbeatJobs" | "completeJob" | "completeJobs" | "failJob" | "failJobs" => true,
+            "releaseJob" => self.body.as_ref().is_none_or(|body| values_at(body, "delay_seconds").iter().all(Option::is_none)),
+            "getJob" => self.wait().is_zero(),
+            _ => false,
         }
     }
 

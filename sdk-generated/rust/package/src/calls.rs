@@ -29,7 +29,7 @@ allowed. Without authentication, the caller is `local` and has every permission.
     #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
     #[doc = r##"- `permission_denied`: The credential lacks the `read` scope."##]
     pub fn get_permissions(&self) -> GetPermissions {
-        GetPermissions(Call::new(self, Method::GET, "/v1/permissions", &[]))
+        GetPermissions(Call::new(self, "getPermissions", Method::GET, "/v1/permissions", &[]))
     }
 
     /// Upload part of an artifact.
@@ -61,7 +61,10 @@ By default, an attempt can store 256 MiB in 1,000 files. The first upload of an 
     #[doc = r##"- `payload_too_large`: The data exceeds 1 MiB, or the attempt would exceed its limit of bytes or files."##]
     pub fn append_job_artifact(&self, job_id: impl AsRef<str>, request: AppendJobArtifactRequest) -> AppendJobArtifact {
         AppendJobArtifact(
-            Call::new(self, Method::POST, "/v1/jobs/{job_id}/artifacts", &[job_id.as_ref()]).repeat(Repeat::Always).of_holder().body(request),
+            Call::new(self, "appendJobArtifact", Method::POST, "/v1/jobs/{job_id}/artifacts", &[job_id.as_ref()])
+                .repeat(Repeat::Always)
+                .of_holder()
+                .body(request),
         )
     }
 
@@ -85,7 +88,7 @@ By default, an attempt can store 256 MiB in 1,000 files. The first upload of an 
     #[doc = r##"- `not_found`: The job does not exist, or the caller does not currently hold it."##]
     pub fn get_dependency_artifact(&self, job_id: impl AsRef<str>, request: GetDependencyArtifactRequest) -> GetDependencyArtifact {
         GetDependencyArtifact(
-            Call::new(self, Method::POST, "/v1/jobs/{job_id}/dependency-artifacts/content", &[job_id.as_ref()])
+            Call::new(self, "getDependencyArtifact", Method::POST, "/v1/jobs/{job_id}/dependency-artifacts/content", &[job_id.as_ref()])
                 .repeat(Repeat::Always)
                 .of_holder()
                 .body(request),
@@ -113,7 +116,10 @@ compare the SHA-256 of the bytes with the artifact's `digest`.
     #[doc = r##"- `invalid_argument`: The `job_id` in the path or a parameter is missing, malformed or out of range."##]
     #[doc = r##"- `not_found`: No job has this ID, or the job has no such artifact."##]
     pub fn get_job_artifact(&self, job_id: impl AsRef<str>, name: impl Into<String>) -> GetJobArtifact {
-        GetJobArtifact(Call::new(self, Method::GET, "/v1/jobs/{job_id}/artifacts/content", &[job_id.as_ref()]).parameter("name", [name.into()]))
+        GetJobArtifact(
+            Call::new(self, "getJobArtifact", Method::GET, "/v1/jobs/{job_id}/artifacts/content", &[job_id.as_ref()])
+                .parameter("name", [name.into()]),
+        )
     }
 
     /// List the artifacts of a held job's dependencies.
@@ -139,7 +145,7 @@ producer had that access.
     #[doc = r##"- `not_found`: The job does not exist, or the caller does not currently hold it."##]
     pub fn list_dependency_artifacts(&self, job_id: impl AsRef<str>, request: ListDependencyArtifactsRequest) -> ListDependencyArtifacts {
         ListDependencyArtifacts(
-            Call::new(self, Method::POST, "/v1/jobs/{job_id}/dependency-artifacts", &[job_id.as_ref()])
+            Call::new(self, "listDependencyArtifacts", Method::POST, "/v1/jobs/{job_id}/dependency-artifacts", &[job_id.as_ref()])
                 .repeat(Repeat::Always)
                 .of_holder()
                 .body(request),
@@ -163,7 +169,7 @@ producer had that access.
     #[doc = r##"- `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation."##]
     #[doc = r##"- `not_found`: No job has this ID."##]
     pub fn list_job_artifacts(&self, job_id: impl AsRef<str>) -> ListJobArtifacts {
-        ListJobArtifacts(Call::new(self, Method::GET, "/v1/jobs/{job_id}/artifacts", &[job_id.as_ref()]))
+        ListJobArtifacts(Call::new(self, "listJobArtifacts", Method::GET, "/v1/jobs/{job_id}/artifacts", &[job_id.as_ref()]))
     }
 
     /// Get the head of the audit log.
@@ -182,7 +188,7 @@ response includes a signed checkpoint. A checkpoint stored elsewhere lets you pr
     #[doc = r##"- `permission_denied`: The credential lacks the `read` scope or is restricted to specific queues. The audit log covers all queues."##]
     #[doc = r##"- `unavailable`: The database cannot be reached."##]
     pub fn get_audit_head(&self) -> GetAuditHead {
-        GetAuditHead(Call::new(self, Method::GET, "/v1/audit/head", &[]))
+        GetAuditHead(Call::new(self, "getAuditHead", Method::GET, "/v1/audit/head", &[]))
     }
 
     /// List audit log events in order.
@@ -208,7 +214,7 @@ fields are decoded from `preimage`.
     #[doc = r##"- `permission_denied`: The credential lacks the `read` scope or is restricted to specific queues. The audit log covers all queues."##]
     #[doc = r##"- `invalid_argument`: A parameter is malformed or out of range."##]
     pub fn list_audit_events(&self) -> ListAuditEvents {
-        ListAuditEvents(Call::new(self, Method::GET, "/v1/audit/events", &[]))
+        ListAuditEvents(Call::new(self, "listAuditEvents", Method::GET, "/v1/audit/events", &[]))
     }
 
     /// Watch job and queue events.
@@ -238,7 +244,7 @@ first event and would miss events while disconnected.
     #[doc = r##"- `not_found`: The job does not exist and `after` is omitted, or retention has deleted the events that follow `after` (`removed`)."##]
     #[doc = r##"- `resource_exhausted`: 1,000 calls are already waiting for events."##]
     pub fn watch_events(&self) -> WatchEvents {
-        WatchEvents(Call::new(self, Method::GET, "/v1/events", &[]).long_poll("wait_seconds"))
+        WatchEvents(Call::new(self, "watchEvents", Method::GET, "/v1/events", &[]).long_poll("wait_seconds"))
     }
 
     /// Create a gate, or replace its checks.
@@ -264,7 +270,7 @@ The call is idempotent. Another call with the same ID and commit replaces the ch
     #[doc = r##"- `already_exists`: A gate for another commit has this ID."##]
     #[doc = r##"- `payload_too_large`: A payload exceeds 256 KiB, or the body exceeds 4 MiB."##]
     pub fn create_gate(&self, request: CreateGateRequest) -> CreateGate {
-        CreateGate(Call::new(self, Method::POST, "/v1/gates", &[]).repeat(Repeat::Always).body(request))
+        CreateGate(Call::new(self, "createGate", Method::POST, "/v1/gates", &[]).repeat(Repeat::Always).body(request))
     }
 
     /// Get a gate and its decision.
@@ -286,7 +292,7 @@ but no gate was created, the oldest job of each name defines a check.
     #[doc = r##"- `invalid_argument`: The `gate_id` in the path is malformed."##]
     #[doc = r##"- `not_found`: No gate has this ID, or the credential lacks access to one of its queues."##]
     pub fn get_gate(&self, gate_id: impl AsRef<str>) -> GetGate {
-        GetGate(Call::new(self, Method::GET, "/v1/gates/{gate_id}", &[gate_id.as_ref()]))
+        GetGate(Call::new(self, "getGate", Method::GET, "/v1/gates/{gate_id}", &[gate_id.as_ref()]))
     }
 
     /// List gates.
@@ -305,7 +311,7 @@ queues. A page can be short or empty even if more gates follow, so continue unti
     #[doc = r##"- `permission_denied`: The credential lacks the `read` scope."##]
     #[doc = r##"- `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation."##]
     pub fn list_gates(&self) -> ListGates {
-        ListGates(Call::new(self, Method::GET, "/v1/gates", &[]))
+        ListGates(Call::new(self, "listGates", Method::GET, "/v1/gates", &[]))
     }
 
     /// Get an integration.
@@ -325,7 +331,7 @@ queues. A page can be short or empty even if more gates follow, so continue unti
     #[doc = r##"- `invalid_argument`: The `integration_id` in the path is malformed."##]
     #[doc = r##"- `not_found`: No integration has this ID."##]
     pub fn get_integration(&self, integration_id: impl AsRef<str>) -> GetIntegration {
-        GetIntegration(Call::new(self, Method::GET, "/v1/integrations/{integration_id}", &[integration_id.as_ref()]))
+        GetIntegration(Call::new(self, "getIntegration", Method::GET, "/v1/integrations/{integration_id}", &[integration_id.as_ref()]))
     }
 
     /// Record a change if the caller still holds its file leases.
@@ -363,7 +369,7 @@ returns the original integration with status 200, even if the leases have ended 
     "##]
     #[doc = r##"- `payload_too_large`: The validation payload exceeds 256 KiB, or the body exceeds 4 MiB."##]
     pub fn integrate(&self, request: IntegrateRequest) -> Integrate {
-        Integrate(Call::new(self, Method::POST, "/v1/integrations", &[]).repeat(Repeat::Always).body(request))
+        Integrate(Call::new(self, "integrate", Method::POST, "/v1/integrations", &[]).repeat(Repeat::Always).body(request))
     }
 
     /// List the integrations of a repository, newest first.
@@ -384,7 +390,7 @@ returns the original integration with status 200, even if the leases have ended 
     #[doc = r##"- `permission_denied`: The credential lacks the `read` scope."##]
     #[doc = r##"- `invalid_argument`: A parameter is missing, malformed or out of range, or the page token was not issued by this operation."##]
     pub fn list_integrations(&self, repo: impl Into<String>) -> ListIntegrations {
-        ListIntegrations(Call::new(self, Method::GET, "/v1/integrations", &[]).parameter("repo", [repo.into()]))
+        ListIntegrations(Call::new(self, "listIntegrations", Method::GET, "/v1/integrations", &[]).parameter("repo", [repo.into()]))
     }
 
     /// Cancel, retry, release or move jobs in bulk.
@@ -411,7 +417,7 @@ Unlike other operations, changeJobs rejects unknown JSON fields, because an igno
     #[doc = r##"- `invalid_argument`: A field is malformed, or the request has no filter; `errors` identifies the field."##]
     #[doc = r##"- `already_exists`: The principal has already used this `request_id` for a different request."##]
     pub fn change_jobs(&self, request: ChangeJobsRequest) -> ChangeJobs {
-        ChangeJobs(Call::new(self, Method::POST, "/v1/job-changes", &[]).repeat(Repeat::With("request_id")).body(request))
+        ChangeJobs(Call::new(self, "changeJobs", Method::POST, "/v1/job-changes", &[]).repeat(Repeat::With("request_id")).body(request))
     }
 
     /// Get the progress of a bulk operation.
@@ -432,7 +438,7 @@ Unlike other operations, changeJobs rejects unknown JSON fields, because an igno
     #[doc = r##"- `invalid_argument`: The `job_change_id` in the path is malformed."##]
     #[doc = r##"- `not_found`: The bulk operation does not exist, or finished more than 30 days ago."##]
     pub fn get_job_change(&self, job_change_id: impl AsRef<str>) -> GetJobChange {
-        GetJobChange(Call::new(self, Method::GET, "/v1/job-changes/{job_change_id}", &[job_change_id.as_ref()]))
+        GetJobChange(Call::new(self, "getJobChange", Method::GET, "/v1/job-changes/{job_change_id}", &[job_change_id.as_ref()]))
     }
 
     /// Stop a bulk operation.
@@ -454,7 +460,9 @@ Unlike other operations, changeJobs rejects unknown JSON fields, because an igno
     #[doc = r##"- `invalid_argument`: The `job_change_id` in the path is malformed."##]
     #[doc = r##"- `not_found`: The bulk operation does not exist, or finished more than 30 days ago."##]
     pub fn stop_job_change(&self, job_change_id: impl AsRef<str>) -> StopJobChange {
-        StopJobChange(Call::new(self, Method::POST, "/v1/job-changes/{job_change_id}/stop", &[job_change_id.as_ref()]).repeat(Repeat::Always))
+        StopJobChange(
+            Call::new(self, "stopJobChange", Method::POST, "/v1/job-changes/{job_change_id}/stop", &[job_change_id.as_ref()]).repeat(Repeat::Always),
+        )
     }
 
     /// Cancel a job.
@@ -478,7 +486,7 @@ cancelling a cancelled job returns the job unchanged.
     #[doc = r##"- `not_found`: No job has this ID."##]
     #[doc = r##"- `failed_precondition`: The job is already `succeeded` or `dead`."##]
     pub fn cancel_job(&self, job_id: impl AsRef<str>) -> CancelJob {
-        CancelJob(Call::new(self, Method::POST, "/v1/jobs/{job_id}/cancel", &[job_id.as_ref()]).repeat(Repeat::Always))
+        CancelJob(Call::new(self, "cancelJob", Method::POST, "/v1/jobs/{job_id}/cancel", &[job_id.as_ref()]).repeat(Repeat::Always))
     }
 
     /// Claim jobs for a worker.
@@ -508,7 +516,7 @@ still held.
     #[doc = r##"- `permission_denied`: The credential lacks the `work` scope or access to a queue in the request."##]
     #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field."##]
     pub fn claim_job(&self, request: ClaimJobRequest) -> ClaimJob {
-        ClaimJob(Call::new(self, Method::POST, "/v1/jobs/claim", &[]).repeat(Repeat::Always).long_poll("wait_seconds").body(request))
+        ClaimJob(Call::new(self, "claimJob", Method::POST, "/v1/jobs/claim", &[]).repeat(Repeat::Always).long_poll("wait_seconds").body(request))
     }
 
     /// Complete a job with an outcome.
@@ -542,7 +550,7 @@ attestation returns the stored job and changes nothing.
     #[doc = r##"- `payload_too_large`: The result exceeds 256 KiB, the attestation exceeds 1 MiB, or the body exceeds 4 MiB."##]
     pub fn complete_job(&self, job_id: impl AsRef<str>, request: CompleteJobRequest) -> CompleteJob {
         CompleteJob(
-            Call::new(self, Method::POST, "/v1/jobs/{job_id}/complete", &[job_id.as_ref()])
+            Call::new(self, "completeJob", Method::POST, "/v1/jobs/{job_id}/complete", &[job_id.as_ref()])
                 .repeat(Repeat::With("fencing_token"))
                 .of_holder()
                 .body(request),
@@ -572,7 +580,9 @@ another job or principal. A completion with a `fencing_token` is idempotent.
     #[doc = r##"- `payload_too_large`: A result exceeds 256 KiB, an attestation exceeds 1 MiB, or the body exceeds 4 MiB. Nothing was applied."##]
     pub fn complete_jobs(&self, request: CompleteJobsRequest) -> CompleteJobs {
         CompleteJobs(
-            Call::new(self, Method::POST, "/v1/jobs/complete", &[]).repeat(Repeat::With("completions.completion.fencing_token")).body(request),
+            Call::new(self, "completeJobs", Method::POST, "/v1/jobs/complete", &[])
+                .repeat(Repeat::With("completions.completion.fencing_token"))
+                .body(request),
         )
     }
 
@@ -593,7 +603,7 @@ state in one call, use getQueue.
     #[doc = r##"- `permission_denied`: The credential lacks the `read` scope or access to a queue in the request."##]
     #[doc = r##"- `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation."##]
     pub fn count_jobs(&self) -> CountJobs {
-        CountJobs(Call::new(self, Method::GET, "/v1/job-counts", &[]))
+        CountJobs(Call::new(self, "countJobs", Method::GET, "/v1/job-counts", &[]))
     }
 
     /// Enqueue a job.
@@ -622,7 +632,7 @@ such a job has the same queue and key, the call returns it, regardless of the ot
     #[doc = r##"- `failed_precondition`: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others.
     "##]
     pub fn enqueue_job(&self, request: EnqueueJobRequest) -> EnqueueJob {
-        EnqueueJob(Call::new(self, Method::POST, "/v1/jobs", &[]).repeat(Repeat::With("unique_key")).body(request))
+        EnqueueJob(Call::new(self, "enqueueJob", Method::POST, "/v1/jobs", &[]).repeat(Repeat::With("unique_key")).body(request))
     }
 
     /// Enqueue up to 1,000 jobs atomically.
@@ -650,7 +660,7 @@ call idempotent, give every job a `request_id`.
     #[doc = r##"- `failed_precondition`: A `sequence_version` is outdated, with the reason `superseded`, or a job would cancel more than 100 others.
     "##]
     pub fn enqueue_jobs(&self, request: EnqueueJobsRequest) -> EnqueueJobs {
-        EnqueueJobs(Call::new(self, Method::POST, "/v1/jobs/batch", &[]).repeat(Repeat::With("jobs.unique_key")).body(request))
+        EnqueueJobs(Call::new(self, "enqueueJobs", Method::POST, "/v1/jobs/batch", &[]).repeat(Repeat::With("jobs.unique_key")).body(request))
     }
 
     /// Fail the current attempt.
@@ -675,7 +685,9 @@ backoff with jitter if that field is omitted. The job becomes `dead` if `termina
     #[doc = r##"- `not_found`: The job does not exist, or the caller does not currently hold it."##]
     #[doc = r##"- `failed_precondition`: The server or the queue requires a `fencing_token`, and the call has none."##]
     pub fn fail_job(&self, job_id: impl AsRef<str>, request: FailJobRequest) -> FailJob {
-        FailJob(Call::new(self, Method::POST, "/v1/jobs/{job_id}/fail", &[job_id.as_ref()]).repeat(Repeat::Never).of_holder().body(request))
+        FailJob(
+            Call::new(self, "failJob", Method::POST, "/v1/jobs/{job_id}/fail", &[job_id.as_ref()]).repeat(Repeat::Never).of_holder().body(request),
+        )
     }
 
     /// Fail up to 1000 attempts.
@@ -698,7 +710,7 @@ rejected.
     example `failures[3].failure.worker`. Nothing was applied.
     "##]
     pub fn fail_jobs(&self, request: FailJobsRequest) -> FailJobs {
-        FailJobs(Call::new(self, Method::POST, "/v1/jobs/fail", &[]).repeat(Repeat::Never).body(request))
+        FailJobs(Call::new(self, "failJobs", Method::POST, "/v1/jobs/fail", &[]).repeat(Repeat::Never).body(request))
     }
 
     /// Get the attestation of a job.
@@ -720,7 +732,7 @@ rejected.
     #[doc = r##"- `invalid_argument`: The `job_id` in the path is malformed."##]
     #[doc = r##"- `not_found`: The job does not exist or has no attestation, or retention has deleted the attestation."##]
     pub fn get_attestation(&self, job_id: impl AsRef<str>) -> GetAttestation {
-        GetAttestation(Call::new(self, Method::GET, "/v1/jobs/{job_id}/attestation", &[job_id.as_ref()]))
+        GetAttestation(Call::new(self, "getAttestation", Method::GET, "/v1/jobs/{job_id}/attestation", &[job_id.as_ref()]))
     }
 
     /// Get a job.
@@ -743,7 +755,7 @@ case. Set the client timeout higher than `wait_seconds`.
     #[doc = r##"- `not_found`: No job has this ID."##]
     #[doc = r##"- `resource_exhausted`: 10,000 calls are already waiting for jobs."##]
     pub fn get_job(&self, job_id: impl AsRef<str>) -> GetJob {
-        GetJob(Call::new(self, Method::GET, "/v1/jobs/{job_id}", &[job_id.as_ref()]).long_poll("wait_seconds"))
+        GetJob(Call::new(self, "getJob", Method::GET, "/v1/jobs/{job_id}", &[job_id.as_ref()]).long_poll("wait_seconds"))
     }
 
     /// Extend the lease of a claim.
@@ -771,7 +783,10 @@ lease never extends past the attempt's deadline, and the claim ends there.
     #[doc = r##"- `failed_precondition`: The server or the queue requires a `fencing_token`, and the call has none."##]
     pub fn heartbeat_job(&self, job_id: impl AsRef<str>, request: HeartbeatJobRequest) -> HeartbeatJob {
         HeartbeatJob(
-            Call::new(self, Method::POST, "/v1/jobs/{job_id}/heartbeat", &[job_id.as_ref()]).repeat(Repeat::Always).of_holder().body(request),
+            Call::new(self, "heartbeatJob", Method::POST, "/v1/jobs/{job_id}/heartbeat", &[job_id.as_ref()])
+                .repeat(Repeat::Always)
+                .of_holder()
+                .body(request),
         )
     }
 
@@ -795,7 +810,7 @@ is rejected.
     example `heartbeats[3].heartbeat.worker`. Nothing was applied.
     "##]
     pub fn heartbeat_jobs(&self, request: HeartbeatJobsRequest) -> HeartbeatJobs {
-        HeartbeatJobs(Call::new(self, Method::POST, "/v1/jobs/heartbeat", &[]).repeat(Repeat::Always).body(request))
+        HeartbeatJobs(Call::new(self, "heartbeatJobs", Method::POST, "/v1/jobs/heartbeat", &[]).repeat(Repeat::Always).body(request))
     }
 
     /// List the jobs that a job waits for.
@@ -817,7 +832,7 @@ credential restricted to specific queues sees only the jobs in those queues.
     #[doc = r##"- `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation."##]
     #[doc = r##"- `not_found`: No job has this ID."##]
     pub fn list_dependencies(&self, job_id: impl AsRef<str>) -> ListDependencies {
-        ListDependencies(Call::new(self, Method::GET, "/v1/jobs/{job_id}/dependencies", &[job_id.as_ref()]))
+        ListDependencies(Call::new(self, "listDependencies", Method::GET, "/v1/jobs/{job_id}/dependencies", &[job_id.as_ref()]))
     }
 
     /// List the jobs that depend on a job.
@@ -839,7 +854,7 @@ credential restricted to specific queues sees only the dependents in those queue
     #[doc = r##"- `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation."##]
     #[doc = r##"- `not_found`: No job has this ID."##]
     pub fn list_dependents(&self, job_id: impl AsRef<str>) -> ListDependents {
-        ListDependents(Call::new(self, Method::GET, "/v1/jobs/{job_id}/dependents", &[job_id.as_ref()]))
+        ListDependents(Call::new(self, "listDependents", Method::GET, "/v1/jobs/{job_id}/dependents", &[job_id.as_ref()]))
     }
 
     /// List jobs, newest first.
@@ -863,7 +878,7 @@ from the most selective index and applies the other filters to them, so a page c
     #[doc = r##"- `permission_denied`: The credential lacks the `read` scope or access to a queue in the request."##]
     #[doc = r##"- `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation."##]
     pub fn list_jobs(&self) -> ListJobs {
-        ListJobs(Call::new(self, Method::GET, "/v1/jobs", &[]))
+        ListJobs(Call::new(self, "listJobs", Method::GET, "/v1/jobs", &[]))
     }
 
     /// Release a claim without using an attempt.
@@ -888,7 +903,12 @@ does not count against `max_attempts`. `attempts` keeps its value, because it ne
     #[doc = r##"- `not_found`: The job does not exist, or the caller does not currently hold it."##]
     #[doc = r##"- `failed_precondition`: The server or the queue requires a `fencing_token`, and the call has none."##]
     pub fn release_job(&self, job_id: impl AsRef<str>, request: ReleaseJobRequest) -> ReleaseJob {
-        ReleaseJob(Call::new(self, Method::POST, "/v1/jobs/{job_id}/release", &[job_id.as_ref()]).repeat(Repeat::Never).of_holder().body(request))
+        ReleaseJob(
+            Call::new(self, "releaseJob", Method::POST, "/v1/jobs/{job_id}/release", &[job_id.as_ref()])
+                .repeat(Repeat::Never)
+                .of_holder()
+                .body(request),
+        )
     }
 
     /// Rerun a finished job.
@@ -918,7 +938,7 @@ behind the copy. Jobs that a user cancelled stay cancelled.
     "##]
     #[doc = r##"- `already_exists`: Another unfinished job in this queue has the same `unique_key`."##]
     pub fn rerun_job(&self, job_id: impl AsRef<str>) -> RerunJob {
-        RerunJob(Call::new(self, Method::POST, "/v1/jobs/{job_id}/rerun", &[job_id.as_ref()]).repeat(Repeat::Never))
+        RerunJob(Call::new(self, "rerunJob", Method::POST, "/v1/jobs/{job_id}/rerun", &[job_id.as_ref()]).repeat(Repeat::Never))
     }
 
     /// Retry a dead or cancelled job.
@@ -946,7 +966,7 @@ behind the copy. Jobs that a user cancelled stay cancelled.
     "##]
     #[doc = r##"- `already_exists`: Another unfinished job in this queue has the same `unique_key`."##]
     pub fn retry_job(&self, job_id: impl AsRef<str>) -> RetryJob {
-        RetryJob(Call::new(self, Method::POST, "/v1/jobs/{job_id}/retry", &[job_id.as_ref()]).repeat(Repeat::Never))
+        RetryJob(Call::new(self, "retryJob", Method::POST, "/v1/jobs/{job_id}/retry", &[job_id.as_ref()]).repeat(Repeat::Never))
     }
 
     /// Acquire an exclusive lease on paths.
@@ -980,7 +1000,7 @@ status 200, while the lease is held.
     #[doc = r##"- `resource_exhausted`: The server has reached its limit on the paths that calls can wait for."##]
     #[doc = r##"- `unavailable`: The database is unreachable, or the server shut down during the wait. With `request_id`, the call is safe to retry."##]
     pub fn acquire_lease(&self, request: AcquireLeaseRequest) -> AcquireLease {
-        AcquireLease(Call::new(self, Method::POST, "/v1/leases", &[]).repeat(Repeat::Always).long_poll("wait_seconds").body(request))
+        AcquireLease(Call::new(self, "acquireLease", Method::POST, "/v1/leases", &[]).repeat(Repeat::Always).long_poll("wait_seconds").body(request))
     }
 
     /// List the leases of a repository, newest first.
@@ -1001,7 +1021,7 @@ Follow `next_page_token` until it is absent; new leases do not shift the pages.
     #[doc = r##"- `permission_denied`: The credential lacks the `read` scope."##]
     #[doc = r##"- `invalid_argument`: A parameter is missing, malformed or out of range, or the page token was not issued by this operation."##]
     pub fn list_leases(&self, repo: impl Into<String>) -> ListLeases {
-        ListLeases(Call::new(self, Method::GET, "/v1/leases", &[]).parameter("repo", [repo.into()]))
+        ListLeases(Call::new(self, "listLeases", Method::GET, "/v1/leases", &[]).parameter("repo", [repo.into()]))
     }
 
     /// Release a file lease.
@@ -1025,7 +1045,9 @@ lease is returned unchanged.
     #[doc = r##"- `not_found`: No lease has this ID."##]
     #[doc = r##"- `failed_precondition`: The caller does not currently hold the lease."##]
     pub fn release_lease(&self, lease_id: impl AsRef<str>, request: ReleaseLeaseRequest) -> ReleaseLease {
-        ReleaseLease(Call::new(self, Method::POST, "/v1/leases/{lease_id}/release", &[lease_id.as_ref()]).repeat(Repeat::Always).body(request))
+        ReleaseLease(
+            Call::new(self, "releaseLease", Method::POST, "/v1/leases/{lease_id}/release", &[lease_id.as_ref()]).repeat(Repeat::Always).body(request),
+        )
     }
 
     /// Renew a file lease.
@@ -1050,7 +1072,9 @@ acquire call.
     #[doc = r##"- `not_found`: No lease has this ID."##]
     #[doc = r##"- `failed_precondition`: The caller does not currently hold the lease. Stop changing its files."##]
     pub fn renew_lease(&self, lease_id: impl AsRef<str>, request: RenewLeaseRequest) -> RenewLease {
-        RenewLease(Call::new(self, Method::POST, "/v1/leases/{lease_id}/renew", &[lease_id.as_ref()]).repeat(Repeat::Always).body(request))
+        RenewLease(
+            Call::new(self, "renewLease", Method::POST, "/v1/leases/{lease_id}/renew", &[lease_id.as_ref()]).repeat(Repeat::Always).body(request),
+        )
     }
 
     /// Append to the log of the current attempt.
@@ -1080,7 +1104,12 @@ and the end, with a gap between them.
     #[doc = r##"- `failed_precondition`: The server or the queue requires a `fencing_token`, and the call has none."##]
     #[doc = r##"- `payload_too_large`: The data exceeds 1 MiB, or the body exceeds 4 MiB."##]
     pub fn append_job_log(&self, job_id: impl AsRef<str>, request: AppendJobLogRequest) -> AppendJobLog {
-        AppendJobLog(Call::new(self, Method::POST, "/v1/jobs/{job_id}/log", &[job_id.as_ref()]).repeat(Repeat::Always).of_holder().body(request))
+        AppendJobLog(
+            Call::new(self, "appendJobLog", Method::POST, "/v1/jobs/{job_id}/log", &[job_id.as_ref()])
+                .repeat(Repeat::Always)
+                .of_holder()
+                .body(request),
+        )
     }
 
     /// Get the log of an attempt.
@@ -1106,7 +1135,7 @@ With `Accept: text/plain`, the response is the stored bytes from `offset` to the
     #[doc = r##"- `not_found`: No job has this ID, or the job has no such attempt."##]
     #[doc = r##"- `resource_exhausted`: 10,000 calls are already waiting for logs."##]
     pub fn get_job_log(&self, job_id: impl AsRef<str>) -> GetJobLog {
-        GetJobLog(Call::new(self, Method::GET, "/v1/jobs/{job_id}/log", &[job_id.as_ref()]).long_poll("wait_seconds"))
+        GetJobLog(Call::new(self, "getJobLog", Method::GET, "/v1/jobs/{job_id}/log", &[job_id.as_ref()]).long_poll("wait_seconds"))
     }
 
     /// Get a queue.
@@ -1128,7 +1157,7 @@ that made calls without a fencing token.
     #[doc = r##"- `invalid_argument`: The `queue` in the path is malformed."##]
     #[doc = r##"- `not_found`: The queue does not exist."##]
     pub fn get_queue(&self, queue: impl AsRef<str>) -> GetQueue {
-        GetQueue(Call::new(self, Method::GET, "/v1/queues/{queue}", &[queue.as_ref()]))
+        GetQueue(Call::new(self, "getQueue", Method::GET, "/v1/queues/{queue}", &[queue.as_ref()]))
     }
 
     /// Get the recent throughput, backlog and job duration of queues.
@@ -1149,7 +1178,7 @@ and they omit the last 2 seconds of a server that stopped. Retention does not ch
     #[doc = r##"- `permission_denied`: The credential lacks the `read` scope or access to a queue in the request."##]
     #[doc = r##"- `invalid_argument`: A parameter is missing, malformed or out of range."##]
     pub fn get_queue_history(&self, queues: impl Into<String>) -> GetQueueHistory {
-        GetQueueHistory(Call::new(self, Method::GET, "/v1/queue-history", &[]).parameter("queues", [queues.into()]))
+        GetQueueHistory(Call::new(self, "getQueueHistory", Method::GET, "/v1/queue-history", &[]).parameter("queues", [queues.into()]))
     }
 
     /// List queues by name.
@@ -1167,7 +1196,7 @@ and they omit the last 2 seconds of a server that stopped. Retention does not ch
     #[doc = r##"- `permission_denied`: The credential lacks the `read` scope."##]
     #[doc = r##"- `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation."##]
     pub fn list_queues(&self) -> ListQueues {
-        ListQueues(Call::new(self, Method::GET, "/v1/queues", &[]))
+        ListQueues(Call::new(self, "listQueues", Method::GET, "/v1/queues", &[]))
     }
 
     /// Pause, resume or configure a queue.
@@ -1196,7 +1225,7 @@ most 3 seconds, and a claim request that takes longer may still receive jobs.
     #[doc = r##"- `not_found`: The queue does not exist, and the request is empty or sets only `paused`."##]
     #[doc = r##"- `failed_precondition`: The queue would have a `rate_limit_per_key` without being `fair`, or the index for `fair` cannot be built."##]
     pub fn update_queue(&self, queue: impl AsRef<str>, request: UpdateQueueRequest) -> UpdateQueue {
-        UpdateQueue(Call::new(self, Method::PATCH, "/v1/queues/{queue}", &[queue.as_ref()]).repeat(Repeat::Always).body(request))
+        UpdateQueue(Call::new(self, "updateQueue", Method::PATCH, "/v1/queues/{queue}", &[queue.as_ref()]).repeat(Repeat::Always).body(request))
     }
 
     /// Find passed jobs with the same inputs.
@@ -1222,7 +1251,9 @@ completed without a record for reuse never matches.
     #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field."##]
     #[doc = r##"- `payload_too_large`: The matching jobs exceed 16 MiB; send fewer queries."##]
     pub fn find_reusable_results(&self, request: FindReusableResultsRequest) -> FindReusableResults {
-        FindReusableResults(Call::new(self, Method::POST, "/v1/reusable-results/find", &[]).repeat(Repeat::Always).body(request))
+        FindReusableResults(
+            Call::new(self, "findReusableResults", Method::POST, "/v1/reusable-results/find", &[]).repeat(Repeat::Always).body(request),
+        )
     }
 
     /// Get a schedule.
@@ -1242,7 +1273,7 @@ completed without a record for reuse never matches.
     #[doc = r##"- `invalid_argument`: The `schedule` in the path is malformed."##]
     #[doc = r##"- `not_found`: The schedule does not exist, or the credential has no access to its queue."##]
     pub fn get_schedule(&self, schedule: impl AsRef<str>) -> GetSchedule {
-        GetSchedule(Call::new(self, Method::GET, "/v1/schedules/{schedule}", &[schedule.as_ref()]))
+        GetSchedule(Call::new(self, "getSchedule", Method::GET, "/v1/schedules/{schedule}", &[schedule.as_ref()]))
     }
 
     /// List schedules by name.
@@ -1259,7 +1290,7 @@ completed without a record for reuse never matches.
     #[doc = r##"- `permission_denied`: The credential lacks the `read` scope."##]
     #[doc = r##"- `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation."##]
     pub fn list_schedules(&self) -> ListSchedules {
-        ListSchedules(Call::new(self, Method::GET, "/v1/schedules", &[]))
+        ListSchedules(Call::new(self, "listSchedules", Method::GET, "/v1/schedules", &[]))
     }
 
     /// Remove a schedule.
@@ -1280,7 +1311,7 @@ completed without a record for reuse never matches.
     #[doc = r##"- `invalid_argument`: The `schedule` in the path is malformed."##]
     #[doc = r##"- `not_found`: The schedule does not exist, or the credential has no access to its queue."##]
     pub fn remove_schedule(&self, schedule: impl AsRef<str>) -> RemoveSchedule {
-        RemoveSchedule(Call::new(self, Method::POST, "/v1/schedules/{schedule}/remove", &[schedule.as_ref()]).repeat(Repeat::Never))
+        RemoveSchedule(Call::new(self, "removeSchedule", Method::POST, "/v1/schedules/{schedule}/remove", &[schedule.as_ref()]).repeat(Repeat::Never))
     }
 
     /// Run a schedule now.
@@ -1304,7 +1335,7 @@ completed without a record for reuse never matches.
     #[doc = r##"- `not_found`: The schedule does not exist, or the credential has no access to its queue."##]
     #[doc = r##"- `failed_precondition`: The stored job template cannot be read and must be set again."##]
     pub fn run_schedule(&self, schedule: impl AsRef<str>) -> RunSchedule {
-        RunSchedule(Call::new(self, Method::POST, "/v1/schedules/{schedule}/run", &[schedule.as_ref()]).repeat(Repeat::Never))
+        RunSchedule(Call::new(self, "runSchedule", Method::POST, "/v1/schedules/{schedule}/run", &[schedule.as_ref()]).repeat(Repeat::Never))
     }
 
     /// Create or update a cron schedule.
@@ -1329,7 +1360,9 @@ update changes `job` and the new times do not include that run.
     #[doc = r##"- `invalid_argument`: A field is malformed, or `cron` or `job` is missing for a new schedule; `errors` identifies the field."##]
     #[doc = r##"- `payload_too_large`: The payload exceeds 256 KiB, or the body exceeds 4 MiB."##]
     pub fn update_schedule(&self, schedule: impl AsRef<str>, request: UpdateScheduleRequest) -> UpdateSchedule {
-        UpdateSchedule(Call::new(self, Method::PATCH, "/v1/schedules/{schedule}", &[schedule.as_ref()]).repeat(Repeat::Always).body(request))
+        UpdateSchedule(
+            Call::new(self, "updateSchedule", Method::PATCH, "/v1/schedules/{schedule}", &[schedule.as_ref()]).repeat(Repeat::Always).body(request),
+        )
     }
 
     /// Read a step of a held job, with its children.
@@ -1355,7 +1388,12 @@ like a heartbeat. The holder needs no access to the queues of the children. An e
     "##]
     #[doc = r##"- `not_found`: The job does not exist, or the caller does not currently hold it."##]
     pub fn find_step(&self, job_id: impl AsRef<str>, request: FindStepRequest) -> FindStep {
-        FindStep(Call::new(self, Method::POST, "/v1/jobs/{job_id}/steps/find", &[job_id.as_ref()]).repeat(Repeat::Always).of_holder().body(request))
+        FindStep(
+            Call::new(self, "findStep", Method::POST, "/v1/jobs/{job_id}/steps/find", &[job_id.as_ref()])
+                .repeat(Repeat::Always)
+                .of_holder()
+                .body(request),
+        )
     }
 
     /// List the steps of a job.
@@ -1375,7 +1413,7 @@ like a heartbeat. The holder needs no access to the queues of the children. An e
     #[doc = r##"- `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation."##]
     #[doc = r##"- `not_found`: No job has this ID."##]
     pub fn list_job_steps(&self, job_id: impl AsRef<str>) -> ListJobSteps {
-        ListJobSteps(Call::new(self, Method::GET, "/v1/jobs/{job_id}/steps", &[job_id.as_ref()]))
+        ListJobSteps(Call::new(self, "listJobSteps", Method::GET, "/v1/jobs/{job_id}/steps", &[job_id.as_ref()]))
     }
 
     /// Save a step, enqueue its children and wait for them.
@@ -1405,7 +1443,9 @@ the value. A job can have 1,000 steps, 1 MiB of values and 25,000 children.
     #[doc = r##"- `not_found`: The job does not exist, or the caller does not currently hold it."##]
     #[doc = r##"- `payload_too_large`: The value exceeds 64 KiB, a payload exceeds 256 KiB, or the job would exceed a limit on its steps."##]
     pub fn save_step(&self, job_id: impl AsRef<str>, request: SaveStepRequest) -> SaveStep {
-        SaveStep(Call::new(self, Method::POST, "/v1/jobs/{job_id}/steps", &[job_id.as_ref()]).repeat(Repeat::Always).of_holder().body(request))
+        SaveStep(
+            Call::new(self, "saveStep", Method::POST, "/v1/jobs/{job_id}/steps", &[job_id.as_ref()]).repeat(Repeat::Always).of_holder().body(request),
+        )
     }
 
     /// Get a webhook.
@@ -1425,7 +1465,7 @@ the value. A job can have 1,000 steps, 1 MiB of values and 25,000 children.
     #[doc = r##"- `invalid_argument`: The `webhook` in the path is malformed."##]
     #[doc = r##"- `not_found`: The webhook does not exist, or the credential has no access to its queue."##]
     pub fn get_webhook(&self, webhook: impl AsRef<str>) -> GetWebhook {
-        GetWebhook(Call::new(self, Method::GET, "/v1/webhooks/{webhook}", &[webhook.as_ref()]))
+        GetWebhook(Call::new(self, "getWebhook", Method::GET, "/v1/webhooks/{webhook}", &[webhook.as_ref()]))
     }
 
     /// List webhooks by name.
@@ -1444,7 +1484,7 @@ be a secret, so the `read` scope is not sufficient.
     #[doc = r##"- `permission_denied`: The credential lacks the `operate` scope."##]
     #[doc = r##"- `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation."##]
     pub fn list_webhooks(&self) -> ListWebhooks {
-        ListWebhooks(Call::new(self, Method::GET, "/v1/webhooks", &[]))
+        ListWebhooks(Call::new(self, "listWebhooks", Method::GET, "/v1/webhooks", &[]))
     }
 
     /// Remove a webhook.
@@ -1465,7 +1505,7 @@ be a secret, so the `read` scope is not sufficient.
     #[doc = r##"- `invalid_argument`: The `webhook` in the path is malformed."##]
     #[doc = r##"- `not_found`: The webhook does not exist, or the credential has no access to its queue."##]
     pub fn remove_webhook(&self, webhook: impl AsRef<str>) -> RemoveWebhook {
-        RemoveWebhook(Call::new(self, Method::POST, "/v1/webhooks/{webhook}/remove", &[webhook.as_ref()]).repeat(Repeat::Never))
+        RemoveWebhook(Call::new(self, "removeWebhook", Method::POST, "/v1/webhooks/{webhook}/remove", &[webhook.as_ref()]).repeat(Repeat::Never))
     }
 
     /// Create or update a webhook.
@@ -1492,7 +1532,9 @@ the webhook. Redirects are not followed. Any call to this operation cancels the 
     #[doc = r##"- `permission_denied`: The credential lacks the `operate` scope or access to the queue, or the server is not allowed to send to this URL."##]
     #[doc = r##"- `invalid_argument`: A field is malformed, or `url` or `secret` is missing for a new webhook; `errors` identifies the field."##]
     pub fn update_webhook(&self, webhook: impl AsRef<str>, request: UpdateWebhookRequest) -> UpdateWebhook {
-        UpdateWebhook(Call::new(self, Method::PATCH, "/v1/webhooks/{webhook}", &[webhook.as_ref()]).repeat(Repeat::Always).body(request))
+        UpdateWebhook(
+            Call::new(self, "updateWebhook", Method::PATCH, "/v1/webhooks/{webhook}", &[webhook.as_ref()]).repeat(Repeat::Always).body(request),
+        )
     }
 
     /// List recently seen workers.
@@ -1511,7 +1553,7 @@ Idle workers are included. A credential restricted to specific queues sees only 
     #[doc = r##"- `permission_denied`: The credential lacks the `read` scope or access to the queue."##]
     #[doc = r##"- `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation."##]
     pub fn list_workers(&self) -> ListWorkers {
-        ListWorkers(Call::new(self, Method::GET, "/v1/workers", &[]))
+        ListWorkers(Call::new(self, "listWorkers", Method::GET, "/v1/workers", &[]))
     }
 }
 

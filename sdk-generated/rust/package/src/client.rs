@@ -131,8 +131,8 @@ impl ClientBuilder {
         self
     }
 
-    /// Gives each enqueued job a random `request_id`, unless the job has one, and therefore retries an enqueue after a lost response. Every replica
-    /// of the server must run 1.10.0 or later; an older one would create the job again. Defaults to `false`.
+    /// Gives each enqueued job a random `request_id`, unless the job has one, and therefore retries an enqueue after a lost response.
+    /// Defaults to `false`.
     pub fn idempotent_enqueue(mut self, enabled: bool) -> Self {
         self.idempotent_enqueue = enabled;
         self

@@ -1,4 +1,4 @@
-//! Request IDs for the jobs of an enqueue call, and the warning that the server has ignored a field.
+//! Request IDs for the jobs of an enqueue call.
 
 use std::collections::BTreeMap;
 
@@ -8,14 +8,8 @@ use serde::de::DeserializeOwned;
 use serde_json::value::{RawValue, to_raw_value};
 
 use crate::message::request_id;
-use crate::throttle::Throttle;
 
-/// A server that supports one of these fields returns it in the job.
-const ECHOED: [&str; 5] = ["type", "request_id", "sequence_key", "start_by", "delay_seconds"];
-
-static IGNORED: Throttle = Throttle::new();
-
-/// The fields of a job or of its request. The payload stays as it was written.
+/// The fields of the request for one job. The payload stays as it was written.
 type Fields = BTreeMap<String, Box<RawValue>>;
 
 /// The operations that enqueue.
@@ -47,18 +41,6 @@ impl Enqueue {
 
     pub(crate) fn has_request_ids(self, request: &[u8]) -> bool {
         self.jobs(request).iter().all(|job| job.contains_key("request_id"))
-    }
-
-    /// Warns if a job of the response lacks a field of its request.
-    pub(crate) fn check_echo(self, request: &[u8], response: &[u8]) {
-        for (request, job) in self.jobs(request).iter().zip(self.jobs(response)) {
-            let missing = ECHOED.iter().find(|field| request.contains_key(**field) && !job.contains_key(**field));
-            // With a unique key, the response may be an existing job that has other fields.
-            if let Some(field) = missing.filter(|_| !request.contains_key("unique_key") && IGNORED.is_due()) {
-                let job_id = job.get("job_id").map_or("", |id| id.get().trim_matches('"'));
-                tracing::warn!("the server ignored the {field} of job {job_id}; upgrade every replica to 1.10.0 or later");
-            }
-        }
     }
 
     fn jobs(self, message: &[u8]) -> Vec<Fields> {

@@ -6,6 +6,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use crate::models::{Code, FieldError, Job, JobResult, JobState, Reason};
+use crate::server_support::is_too_old;
 
 const RETRY_AFTER_MAX: Duration = Duration::from_secs(10);
 
@@ -27,8 +28,8 @@ pub enum Error {
     NoAnswer(NoAnswer),
     /// An argument or an option is wrong, and the text says which. Nothing was sent.
     Invalid(String),
-    /// A worker that requires fencing met a server that does not say it checks fencing tokens: one before release 1.2.0. The jobs it gave were
-    /// handed back. Upgrade the servers, all of them, before the workers require it.
+    /// A worker that requires fencing met a server that does not say it checks fencing tokens. The jobs it gave were handed back.
+    /// Upgrade the servers, all of them, before the workers require it.
     UnfencedServer,
     /// A worker closed, but handlers or their last calls had not ended 30 seconds after they were cancelled. Their leases will run out.
     NotDrained,
@@ -52,7 +53,7 @@ pub struct Refusal {
     /// The kind of problem.
     pub code: Code,
     /// Why a call on a job, a lease or an integration was refused; any call can have [`Reason::SlowBody`]. `None` where none of them is
-    /// why, and from servers before release 1.2.0.
+    /// why. It is `server_too_old`, with status 501, if the SDK detects that the server is too old for the call.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reason: Option<Reason>,
     /// The HTTP status, 400 to 599; 200 for one call of many, which is refused within an answer.
@@ -118,7 +119,7 @@ impl Error {
     #[must_use]
     pub fn is_transient(&self) -> bool {
         matches!(self, Self::NoAnswer(_))
-            || self.refusal().is_some_and(|refusal| matches!(refusal.status, 408 | 429 | 500..))
+            || self.refusal().is_some_and(|refusal| matches!(refusal.status, 408 | 429 | 500..) && !is_too_old(refusal))
             || self.reason() == Some(&Reason::SlowBody)
     }
 
@@ -137,15 +138,11 @@ impl Error {
 
     /// Whether the server has no such operation: there is none of this path, or none but those of a job with that name as its id.
     pub(crate) fn is_of_no_operation(&self) -> bool {
-        self.refusal().is_some_and(Refusal::is_of_no_operation)
+        self.refusal().is_some_and(|refusal| refusal.reason.is_none() && matches!(refusal.status, 404 | 405))
     }
 }
 
 impl Refusal {
-    pub(crate) fn is_of_no_operation(&self) -> bool {
-        self.reason.is_none() && matches!(self.status, 404 | 405)
-    }
-
     /// Whether it is a 404 or 409 without a code, or with one that is not spelled as those of the contract: the page of a proxy.
     pub(crate) fn is_page_of_proxy(&self) -> bool {
         let is_spelled_so = self.code.as_str().bytes().all(|letter| letter.is_ascii_lowercase() || letter == b'_');
@@ -187,7 +184,7 @@ impl fmt::Display for Error {
             Self::LostLease(why) => return write!(to, "the file lease was lost: {why}"),
             Self::WaitingForChildren => "the job waits for its children",
             Self::UnfencedServer => {
-                "the server does not say that it checks fencing tokens (fencing_enforced), as servers do from release 1.2.0 on; \
+                "the server does not say that it checks fencing tokens (fencing_enforced); \
                  what it gave was handed back. Upgrade the server, or work without require_fencing"
             }
             Self::NotDrained => "handlers or their last calls did not end within 30s after they were cancelled; their leases will run out",

@@ -35,7 +35,7 @@ impl<P> JobType<P> {
         Self { queue: Cow::Borrowed(queue), name: None, declares_result: false, defaults: |request| request, strict: None, payload: PhantomData }
     }
 
-    /// Sets the name, which becomes the `type` of each job, so that several job types can share a queue. Requires server 1.10.0 or later.
+    /// Sets the name, which becomes the `type` of each job, so that several job types can share a queue.
     ///
     /// # Panics
     ///

@@ -20,6 +20,7 @@ pub mod models;
 mod object;
 mod paged;
 mod round_trip;
+mod server_support;
 pub mod testing;
 mod throttle;
 mod token;

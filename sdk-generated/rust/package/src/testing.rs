@@ -24,7 +24,7 @@ const NO_SERVER: &str = "no server to test with: set AGWP_SERVER_JAR to the path
 const NO_JAVA: &str = "AGWP_SERVER_JAR needs Java 17 or later: set JAVA_HOME to its folder, or unset that and put java on the PATH";
 
 /// `agwp-server` on a free port of this machine, with an empty SQLite file. Both are gone when this is dropped, which one in a `static`
-/// never is: then a server of 1.8.0 or later stops by itself after the tests, and its folder stays.
+/// never is: then the server stops by itself after the tests, and its folder stays.
 #[derive(Debug)]
 pub struct TestServer {
     url: String,

@@ -12,10 +12,6 @@ const INTERVAL: Duration = Duration::from_secs(60);
 pub(crate) struct Throttle(Mutex<Option<Instant>>);
 
 impl Throttle {
-    pub(crate) const fn new() -> Self {
-        Self(Mutex::new(None))
-    }
-
     pub(crate) fn is_due(&self) -> bool {
         let mut last = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let is_due = last.is_none_or(|last| last.elapsed() >= INTERVAL);

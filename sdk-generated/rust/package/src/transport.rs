@@ -15,9 +15,10 @@ use hyper_util::rt::{TokioExecutor, TokioTimer};
 use rustls::ClientConfig;
 use serde_json::Value;
 
-use crate::call::Call;
+use crate::call::{Call, JSON};
 use crate::error::causes;
 use crate::message::random;
+use crate::server_support::{ServerSupport, too_old};
 use crate::token::{NoToken, Token};
 use crate::{BoxError, Code, Error, Reason, Refusal, trust};
 
@@ -39,6 +40,7 @@ pub(crate) struct Transport {
     connector: HttpsConnector<HttpConnector>,
     pool: Pool<HttpsConnector<HttpConnector>, Full<Bytes>>,
     responder: Option<Responder>,
+    support: Arc<ServerSupport>,
 }
 
 /// A try that did not succeed.
@@ -69,7 +71,8 @@ impl Transport {
     }
 
     pub(crate) fn with_own_connections(&self) -> Self {
-        Self { responder: self.responder.clone(), ..Self::on(self.server.clone(), self.token.clone(), self.connector.clone()) }
+        let fresh = Self::on(self.server.clone(), self.token.clone(), self.connector.clone());
+        Self { responder: self.responder.clone(), support: Arc::clone(&self.support), ..fresh }
     }
 
     /// Returns a transport that passes each valid call to the responder, and never connects.
@@ -79,7 +82,7 @@ impl Transport {
 
     fn on(server: String, token: Option<Token>, connector: HttpsConnector<HttpConnector>) -> Self {
         let pool = Pool::builder(TokioExecutor::new()).pool_timer(TokioTimer::new()).build(connector.clone());
-        Self { server, token, connector, pool, responder: None }
+        Self { server, token, connector, pool, responder: None, support: Arc::default() }
     }
 
     /// Answers the body of a success.
@@ -91,10 +94,18 @@ impl Transport {
         if let Some(respond) = &self.responder {
             return respond(call);
         }
+        if self.support.needs_probe_before(call) {
+            self.reject_if_too_old(call, None).await?;
+        }
         let allowed = patience.timeout.saturating_add(call.wait());
         let mut tries = 1;
         loop {
-            let failure = match tokio::time::timeout(allowed, self.once(call, &address, accept)).await {
+            let result = tokio::time::timeout(allowed, self.once(call, &address, accept)).await;
+            match &result {
+                Ok(Ok(response)) if self.support.needs_probe_after(call, response) => self.reject_if_too_old(call, Some(response)).await?,
+                _ => {}
+            }
+            let failure = match result {
                 Ok(Ok(answer)) if answer.status().is_success() => return Ok(answer.into_body()),
                 Ok(Ok(answer)) => self.refused(call, &answer),
                 Ok(Err(failure)) => failure,
@@ -108,6 +119,17 @@ impl Transport {
             let bound = FIRST_PAUSE.saturating_mul(2_u32.saturating_pow(tries - 1));
             tokio::time::sleep(up_to(bound.min(PAUSE_MAX)) + failure.error.pause()).await;
             tries += 1;
+        }
+    }
+
+    /// Probes the server's version, without retries. `response` is the response to the call, if the call was sent.
+    async fn reject_if_too_old(&self, call: &Call, response: Option<&Response<Bytes>>) -> Result<(), Error> {
+        let probe = Call::new(&call.client, "", Method::GET, "/", &[]);
+        let address = Uri::try_from(format!("{}/", self.server)).expect("the address is checked");
+        let Ok(Ok(root)) = tokio::time::timeout(call.client.patience.timeout, self.once(&probe, &address, JSON)).await else { return Ok(()) };
+        match self.support.record_probe(&root) {
+            Some(version) => Err(too_old(call, &version, response.map(|response| self.refusal(response)))),
+            None => Ok(()),
         }
     }
 

@@ -285,7 +285,7 @@ impl WorkerBuilder {
         self
     }
 
-    /// Works only on servers that say they check fencing tokens, which they do from release 1.2.0 on: on another the worker hands back what it was
+    /// Works only on servers that say they check fencing tokens: on another the worker hands back what it was
     /// given and ends with [`Error::UnfencedServer`]. Defaults to `false`: the token is sent anyhow.
     pub fn require_fencing(mut self, required: bool) -> Self {
         self.options.require_fencing = required;

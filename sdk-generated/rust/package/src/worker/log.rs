@@ -254,7 +254,7 @@ async fn send(client: &Client, label: &str, claim: &Claim, offset: u64, data: Ve
     let append = client.append_job_log(&claim.job.job_id, AppendJobLogRequest::new(label, offset, data).fencing_token(claim.fencing_token()));
     while let Err(error) = append.clone().await {
         if !error.is_transient() {
-            if !matches!(error, Error::LostClaim(_)) && !error.is_of_no_operation() {
+            if !matches!(error, Error::LostClaim(_)) {
                 tracing::warn!(job_id = claim.job.job_id, %error, "the server rejected the log, so further output is discarded");
             }
             return false;

@@ -56,7 +56,7 @@ impl Outcome {
     }
 
     /// Releases the job without using up an attempt, which emits [`Event::Released`](crate::Event::Released). The job can be claimed again after
-    /// the delay, which is rounded up to whole seconds and limited to 30 days. A server before 1.9.0 ignores the delay.
+    /// the delay, which is rounded up to whole seconds and limited to 30 days.
     pub fn postpone(delay: Duration) -> Self {
         Self(Report::Postponement { delay_seconds: delay.min(POSTPONE_MAX).as_nanos().div_ceil(1_000_000_000) as i32 })
     }

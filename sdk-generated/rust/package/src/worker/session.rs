@@ -1,6 +1,6 @@
 use std::any::Any;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use futures_util::future::join_all;
@@ -20,11 +20,9 @@ use super::{Event, Options};
 use crate::message::request_id;
 use crate::models::{ClaimJobRequest, ClaimNext, Job};
 use crate::transport::up_to;
-use crate::{Client, Code, Error, Refusal};
+use crate::{Client, Error, Refusal};
 
 const JOBS_PER_CLAIM_MAX: usize = 1_000;
-/// The limit of servers before 1.10.0.
-const JOBS_PER_CLAIM_FALLBACK: usize = 100;
 const UNAVAILABLE_PAUSE_MAX: Duration = Duration::from_secs(5);
 /// From one claim that brought nothing to the next: a worker that does not let the server wait must not keep it busy.
 const EMPTY_CLAIMS_APART_MIN: Duration = Duration::from_millis(100);
@@ -68,7 +66,6 @@ pub(super) struct Session {
     phase: watch::Sender<Phase>,
     events: mpsc::UnboundedSender<Event>,
     was_answered: AtomicBool,
-    jobs_per_claim: AtomicUsize,
 }
 
 /// A job that the worker was given.
@@ -122,7 +119,6 @@ impl Session {
             phase,
             events,
             was_answered: AtomicBool::new(false),
-            jobs_per_claim: AtomicUsize::new(JOBS_PER_CLAIM_MAX),
         }
     }
 
@@ -171,8 +167,7 @@ impl Session {
     /// Waits for one, and takes all that are free.
     async fn free_slots(&self) -> Vec<OwnedSemaphorePermit> {
         let first = Arc::clone(&self.slots).acquire_owned().await.ok();
-        let limit = self.jobs_per_claim.load(Ordering::Relaxed);
-        first.into_iter().chain(std::iter::from_fn(|| Arc::clone(&self.slots).try_acquire_owned().ok())).take(limit).collect()
+        first.into_iter().chain(std::iter::from_fn(|| Arc::clone(&self.slots).try_acquire_owned().ok())).take(JOBS_PER_CLAIM_MAX).collect()
     }
 
     fn request(&self, request_id: String, wait_seconds: u32, jobs_max: usize) -> ClaimJobRequest {
@@ -185,7 +180,7 @@ impl Session {
 
     /// Repeats one claim until it is answered: an answer that was lost must not strand the jobs in it. They may have been given as early as `sent`.
     /// It answers no jobs when the worker closes.
-    async fn claim(&self, mut request: ClaimJobRequest, sent: Instant) -> Result<Vec<Received>, Error> {
+    async fn claim(&self, request: ClaimJobRequest, sent: Instant) -> Result<Vec<Received>, Error> {
         let wait = Duration::from_secs(request.wait_seconds.unwrap_or(0).unsigned_abs().into());
         // A job may be given at the start of a wait as well as at its end, so no wait excuses more than half of the lease.
         let late_after = (wait + self.lease / 3).min(self.lease / 2);
@@ -197,10 +192,6 @@ impl Session {
                     return Err(Error::UnfencedServer);
                 }
                 Ok(answer) => return Ok(answer.jobs.into_iter().map(|job| Received { job, late: sent.elapsed() > late_after }).collect()),
-                Err(error) if error.code() == Some(&Code::InvalidArgument) && request.max_jobs > Some(JOBS_PER_CLAIM_FALLBACK as i32) => {
-                    self.jobs_per_claim.store(JOBS_PER_CLAIM_FALLBACK, Ordering::Relaxed);
-                    request.max_jobs = Some(JOBS_PER_CLAIM_FALLBACK as i32);
-                }
                 // A proxy has no route while its servers are replaced; before the first answer the URL is more likely wrong.
                 Err(error) if error.is_transient() || was_answered && error.refusal().is_some_and(Refusal::is_page_of_proxy) => {
                     let pause = error.pause() + up_to(UNAVAILABLE_PAUSE_MAX);

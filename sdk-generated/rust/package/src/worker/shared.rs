@@ -134,7 +134,7 @@ impl<R: Shareable> SharedCalls<R> {
                 answer.results.into_iter().map(|result| Some(result.into_result()).filter(is_verdict)).collect()
             }
             Err(error) if error.is_transient() => vec![Some(Err(error)); count],
-            // For the fault of one of them, or by a server before release 1.3.0.
+            // For the fault of one of them, or by a server without batch calls.
             Err(error) => {
                 self.one_per_call.learn(&error);
                 Vec::new()
@@ -143,7 +143,7 @@ impl<R: Shareable> SharedCalls<R> {
     }
 }
 
-/// That the server has no call for many, as those before release 1.3.0. It is believed for two leases only: servers are upgraded under their workers.
+/// That the server has no call for many, as a 1.0.0 server. It is believed for two leases only: servers are upgraded under their workers.
 pub(super) struct OnePerCall {
     believed_for: Duration,
     learned: Mutex<Option<Instant>>,

@@ -55,7 +55,7 @@ impl ClaimedJob {
     /// Either way, the stored value is decoded, so every attempt gets the same one. After a crash, the function can run again.
     ///
     /// The name has 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`, and can be used once in an attempt, unless the call fails. The value is at
-    /// most 64 KiB as JSON. Transient errors are retried while the claim lasts. Requires server 1.10.0 or later.
+    /// most 64 KiB as JSON. Transient errors are retried while the claim lasts.
     ///
     /// # Errors
     ///
@@ -193,11 +193,6 @@ async fn while_held<T, F: Future<Output = Result<T, Error>>>(claim: &Claim, send
         claim.check_held()?;
         match send().await {
             Err(error) if error.refusal().is_some_and(Refusal::is_page_of_proxy) => sleep(up_to(RETRY_PAUSE_MAX)).await,
-            // The client presents a 404 without a reason as a lost claim.
-            Err(Error::LostClaim(refusal) | Error::Refused(refusal)) if refusal.is_of_no_operation() => {
-                let detail = format!("steps require server 1.10.0 or later: {}", refusal.detail);
-                return Err(Error::Refused(Box::new(Refusal { detail, ..*refusal })));
-            }
             Err(Error::LostClaim(refusal)) => {
                 claim.rejected(&refusal);
                 return Err(Error::LostClaim(refusal));

@@ -43,6 +43,8 @@ pub(crate) enum Fault {
     Answer(&'static str),
     /// Answers for the server with status 200 and this body.
     Says(&'static str),
+    /// Responds for the server with this status and headers, as in `Answer`, and this body.
+    Responds(&'static str, &'static str),
 }
 
 #[derive(Clone)]
@@ -115,6 +117,7 @@ impl Proxy {
             Some(Fault::Swallow) => io::copy(&mut caller, &mut io::sink()),
             Some(Fault::Answer(head)) => write!(caller, "HTTP/1.1 {head}\r\nconnection: close\r\ncontent-length: 0\r\n\r\n").map(|()| 0),
             Some(Fault::Says(body)) => write!(caller, "HTTP/1.1 200 OK\r\nconnection: close\r\n\r\n{body}").map(|()| 0),
+            Some(Fault::Responds(head, body)) => write!(caller, "HTTP/1.1 {head}\r\nconnection: close\r\n\r\n{body}").map(|()| 0),
         }
     }
 }
