@@ -66,7 +66,7 @@ final class GrownContractTest {
     assumeTrue(sdk.toolchain().isInstalled(), "skipped: " + sdk.toolchain().tool() + " is not on the PATH");
     SdkFolder grown = sdk.at(folder.resolve(sdk.language()));
     generate(grown.folder(), grown.target(), aGrownContract());
-    grown.putTogether("9.0.0");
+    grown.putTogether();
 
     Finished program = grown.toolchain().run("grown",
         Map.of("AGWP_SERVER", address(), "AGWP_PACKAGE", sdk.target().toString()));
