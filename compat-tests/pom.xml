@@ -192,7 +192,6 @@
           <systemPropertyVariables>
             <!-- Builds the releases of before. -->
             <agwp.maven>${maven.home}/bin/mvn</agwp.maven>
-            <agwp.generator>${generator.jar}</agwp.generator>
             <agwp.version>${project.version}</agwp.version>
             <agwp.product.version>${product.version}</agwp.product.version>
           </systemPropertyVariables>
@@ -313,17 +312,21 @@
             </configuration>
           </execution>
           <execution>
-            <!-- The tests' own output goes to files. -->
-            <id>matrix</id>
-            <phase>post-integration-test</phase>
+            <id>releases</id>
+            <phase>${clients.phase}</phase>
             <goals>
-              <goal>java</goal>
+              <goal>exec</goal>
             </goals>
             <configuration>
-              <mainClass>dev.agwp.compat.matrix.MatrixPage</mainClass>
+              <!-- A separate process, because it finds its files relative to the module, as the tests do. -->
+              <executable>${java.home}/bin/java</executable>
+              <workingDirectory>${project.basedir}</workingDirectory>
               <classpathScope>test</classpathScope>
               <arguments>
-                <argument>${project.build.directory}/matrix.txt</argument>
+                <argument>-Dagwp.maven=${maven.home}/bin/mvn</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>dev.agwp.compat.ReleasedSdks</argument>
               </arguments>
             </configuration>
           </execution>

@@ -117,7 +117,6 @@
               <mainClass>dev.agwp.spec.diff.gate.WorkingContractDiff</mainClass>
               <arguments>
                 <argument>${project.basedir}/released</argument>
-                <argument>${project.basedir}/accepted-breaks.yaml</argument>
                 <argument>${format}</argument>
               </arguments>
             </configuration>

@@ -1,13 +1,11 @@
 # Timeouts, logs and reruns. The format is that of jobs.yaml.
 - conversation: check.timeout
-  since: 1.9.0
   calls:
     - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}", timeout_seconds: 30, max_attempts: 1}}
     - {is: claimed until the deadline, operation: claimJob, body: {queues: ["${name}"], worker: w, lease_seconds: 3600}}
     - {is: not extended, operation: heartbeatJob, in_path: {job_id: "${job}"}, body: {worker: w, fencing_token: 1, lease_seconds: 3600}}
     - {is: completed in time, operation: completeJob, in_path: {job_id: "${job}"}, body: {worker: w, fencing_token: 1, outcome: passed}}
 - conversation: check.timed-out
-  since: 1.9.0
   calls:
     - {is: default set, operation: updateQueue, in_path: {queue: "${name}"}, body: {timeout_seconds: 1}}
     - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}", max_attempts: 1}}
@@ -16,7 +14,6 @@
     - {is: heartbeat rejected, operation: heartbeatJob, in_path: {job_id: "${job}"}, body: {worker: w, fencing_token: 1}}
     - {is: error of the attempt, operation: getJobLog, in_path: {job_id: "${job}"}}
 - conversation: check.log
-  since: 1.9.0
   calls:
     - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}"}}
     - {is: empty before a claim, operation: getJobLog, in_path: {job_id: "${job}"}}
@@ -34,7 +31,6 @@
     - {is: first attempt with its error, operation: getJobLog, in_path: {job_id: "${job}"}, query: "attempt=1&offset=100&wait_seconds=20"}
     - {is: unknown attempt, operation: getJobLog, in_path: {job_id: "${job}"}, query: "attempt=3"}
 - conversation: check.rerun
-  since: 1.9.0
   calls:
     - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}", unique_key: k, labels: ["pr=#12"], payload: {n: 1}, timeout_seconds: 3600}}
     - {is: rejected while queued, operation: rerunJob, in_path: {job_id: "${job}"}}
@@ -45,7 +41,6 @@
     - {is: original unchanged, operation: getJob, in_path: {job_id: "${job}"}}
     - {is: copy claimed, operation: claimJob, body: {queues: ["${name}"], worker: w, lease_seconds: 3600}}
 - conversation: check.rerun-dependency
-  since: 1.9.0
   calls:
     - {is: enqueued, operation: enqueueJobs, keep: {build: /jobs/0/job_id}, body: {jobs: [{queue: "${name}", name: build}, {queue: "${name}", after: [build]}]}}
     - {is: claimed, operation: claimJob, body: {queues: ["${name}"], worker: w}}
@@ -55,7 +50,6 @@
     - {is: completed as passed, operation: completeJob, in_path: {job_id: "${copy}"}, body: {worker: w, fencing_token: 1, outcome: passed}}
     - {is: then the dependent, operation: claimJob, body: {queues: ["${name}"], worker: w, wait_seconds: 20, lease_seconds: 3600}}
 - conversation: check.artifacts
-  since: 1.10.0
   calls:
     - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}", name: build}}
     - {is: claimed, operation: claimJob, body: {queues: ["${name}"], worker: w, lease_seconds: 3600}}
@@ -74,11 +68,9 @@
     - {is: listed for the dependent, operation: listDependencyArtifacts, in_path: {job_id: "${dependent}"}, body: {worker: w, fencing_token: 1}}
     - {is: read by the dependent, operation: getDependencyArtifact, in_path: {job_id: "${dependent}"}, body: {worker: w, fencing_token: 1, dependency_id: "${job}", name: dist/a}}
 - conversation: check.reuse
-  since: 1.10.0
   calls:
     - {is: no match, operation: findReusableResults, body: {queries: [{queue: "${name}", input_digest: "sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"}], max_age_seconds: 60, allow_unsandboxed: true}}
 - conversation: check.find-rerun
-  since: 1.10.0
   calls:
     - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}", name: Unit-tests}}
     - {is: cancelled, operation: cancelJob, in_path: {job_id: "${job}"}}
@@ -87,7 +79,6 @@
     - {is: original by name, operation: listJobs, query: "queue=${name}&name_contains=unit&is_rerun=false"}
     - {is: permissions, operation: getPermissions}
 - conversation: check.gate
-  since: 1.10.0
   calls:
     - {is: created, operation: createGate, body: {gate_id: 9a9a9a9a9a9a9a9a9a9a9a9a9a9a9a9a, commit: 9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b9b, branch: main, checks: [{name: unit, queue: "${name}"}, {name: pack, queue: "${name}", after: [unit], optional: true}]}}
     - {is: not started, operation: getGate, in_path: {gate_id: 9a9a9a9a9a9a9a9a9a9a9a9a9a9a9a9a}}

@@ -1,13 +1,11 @@
 # Request IDs, sequences and start deadlines. The format is that of jobs.yaml.
 - conversation: enqueue.resent
-  since: 1.10.0
   calls:
     - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}", request_id: "${name}"}}
     - {is: cancelled, operation: cancelJob, in_path: {job_id: "${job}"}}
     - {is: resent, operation: enqueueJob, body: {queue: "${name}", request_id: "${name}"}}
     - {is: ID reused, operation: enqueueJob, body: {queue: "${name}", request_id: "${name}", priority: 1}}
 - conversation: enqueue.sequence
-  since: 1.10.0
   calls:
     - {is: first, operation: enqueueJob, keep: {first: /job_id}, body: {queue: "${name}", sequence_key: k, sequence_version: 1}}
     - {is: second, operation: enqueueJob, keep: {second: /job_id}, body: {queue: "${name}", sequence_key: k}}
@@ -17,11 +15,9 @@
     - {is: outdated, operation: enqueueJob, body: {queue: "${name}", sequence_key: k, sequence_mode: cancel, sequence_version: 1}}
     - {is: retry rejected, operation: retryJob, in_path: {job_id: "${second}"}}
 - conversation: enqueue.too-late
-  since: 1.10.0
   calls:
     - {is: dead, operation: enqueueJob, body: {queue: "${name}", start_by: "2020-01-01T00:00:00Z"}}
 - conversation: enqueue.types
-  since: 1.10.0
   calls:
     - {is: enqueued, operation: enqueueJob, body: {queue: "${name}", type: mail, unique_key: k}}
     - {is: duplicate, operation: enqueueJob, body: {queue: "${name}", type: mail, unique_key: k}}

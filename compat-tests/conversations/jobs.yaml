@@ -1,5 +1,4 @@
-# What producers, workers and operators do with jobs, one call after the other. ${name} is the queue of the conversation. One that says since
-# which release it makes sense is not had with those before: they ignore a field that they do not know.
+# What producers, workers and operators do with jobs, one call after the other. ${name} is the queue of the conversation.
 - conversation: job.whole-way
   calls:
     - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}", payload: {path: a.txt, deep: [1, null, {ü: ☃}]}, priority: 3, max_attempts: 2}}
@@ -39,7 +38,6 @@
     - {is: released, operation: releaseJob, in_path: {job_id: "${b}"}, body: {worker: v}}
     - {is: released again, operation: releaseJob, in_path: {job_id: "${b}"}, body: {worker: v}}
 - conversation: job.fencing
-  since: 1.1.0
   calls:
     - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}"}}
     - {is: claimed, operation: claimJob, body: {queues: ["${name}"], worker: w}}
@@ -88,7 +86,6 @@
     - {is: claimed, operation: claimJob, body: {queues: ["${name}"], worker: w}}
     - {is: an unknown one is paused, operation: updateQueue, in_path: {queue: "${name}.unknown"}, body: {paused: true}}
 - conversation: queue.requires-fencing
-  since: 1.2.0
   calls:
     - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}"}}
     - {is: claimed, operation: claimJob, body: {queues: ["${name}"], worker: w}}
@@ -99,7 +96,6 @@
     - {is: completed without a token in vain, operation: completeJob, in_path: {job_id: "${job}"}, body: {worker: w, outcome: passed}}
     - {is: completed by its token, operation: completeJob, in_path: {job_id: "${job}"}, body: {worker: w, outcome: passed, fencing_token: 1}}
 - conversation: queue.requires-attestations
-  since: 1.4.0
   calls:
     - {is: enqueued, operation: enqueueJobs, keep: {a: /jobs/0/job_id, b: /jobs/1/job_id}, body: {jobs: [{queue: "${name}"}, {queue: "${name}", subject_digest: "sha256:9f9f9f9f9f9f9f9f9f9f9f9f9f9f9f9f9f9f9f9f9f9f9f9f9f9f9f9f9f9f9f9f"}]}}
     - {is: claimed, operation: claimJob, body: {queues: ["${name}"], worker: w, max_jobs: 2}}
@@ -132,7 +128,6 @@
       operation: completeJobs
       body: {completions: [{job_id: "${a}", completion: {worker: w, outcome: passed}}, {job_id: "${b}", completion: {worker: w, outcome: passed, attestation: {media_type: application/vnd.in-toto+json, body: '${base64}{"_type":"https://in-toto.io/Statement/v0.1","subject":[{"name":"a","digest":{"sha256":"2c26b46b68ffc68ff99b453c1d30413413422d706483bfa0f98a5e886266e7ae"}}],"predicateType":"https://slsa.dev/provenance/v0.2"}'}}}]}
 - conversation: next.job
-  since: 1.3.0
   calls:
     - {is: enqueued, operation: enqueueJobs, keep: {a: /jobs/0/job_id, b: /jobs/1/job_id, c: /jobs/2/job_id}, body: {jobs: [{queue: "${name}"}, {queue: "${name}"}, {queue: "${name}"}]}}
     - {is: claimed, operation: claimJob, body: {queues: ["${name}"], worker: w}}

@@ -1,6 +1,5 @@
 # What a queue can do beside giving out jobs in their order. Written as in jobs.yaml.
 - conversation: queue.limits
-  since: 1.7.0
   calls:
     - {is: enqueued, operation: enqueueJobs, keep: {a: /jobs/0/job_id, b: /jobs/1/job_id}, body: {jobs: [{queue: "${name}", concurrency_key: k}, {queue: "${name}", concurrency_key: k}, {queue: "${name}"}, {queue: "${name}"}]}}
     - {is: limited, operation: updateQueue, in_path: {queue: "${name}"}, body: {concurrency_limit: 2}}
@@ -9,7 +8,6 @@
     - {is: completed, operation: completeJob, in_path: {job_id: "${a}"}, body: {worker: w, outcome: passed}}
     - {is: the second of the key, operation: claimJob, body: {queues: ["${name}"], worker: w, max_jobs: 4, lease_seconds: 3600}}
 - conversation: queue.after
-  since: 1.7.0
   calls:
     - {is: a cycle, operation: enqueueJobs, body: {jobs: [{queue: "${name}", name: a, after: [b]}, {queue: "${name}", name: b, after: [a]}]}}
     - {is: enqueued, operation: enqueueJobs, keep: {build: /jobs/0/job_id}, body: {jobs: [{queue: "${name}", name: build}, {queue: "${name}", after: [build]}]}}
@@ -17,7 +15,6 @@
     - {is: completed, operation: completeJob, in_path: {job_id: "${build}"}, body: {worker: w, outcome: passed}}
     - {is: then the second, operation: claimJob, body: {queues: ["${name}"], worker: w, wait_seconds: 20, lease_seconds: 3600}}
 - conversation: queue.dead-letter
-  since: 1.7.0
   calls:
     - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}", labels: [nightly], payload: {n: 1}}}
     - {is: set, operation: updateQueue, in_path: {queue: "${name}"}, body: {non_retryable_reasons: broken, dead_letter_queue: "${name}.dead"}}
@@ -27,7 +24,6 @@
     - {is: counted, operation: countJobs, query: "queue=${name}&group_by=error_reason"}
     - {is: its letter, operation: claimJob, body: {queues: ["${name}.dead"], worker: w, wait_seconds: 20, lease_seconds: 3600}}
 - conversation: queue.fair
-  since: 1.10.0
   calls:
     - {is: rate without fairness rejected, operation: updateQueue, in_path: {queue: "${name}"}, body: {rate_limit_per_key: 2}}
     - {is: set, operation: updateQueue, in_path: {queue: "${name}"}, body: {fair: true, concurrency_limit_per_key: 10, rate_limit_per_key: 2, rate_limit_per_key_period_seconds: 3600}}

@@ -1,6 +1,5 @@
 # Steps and children. The format is that of jobs.yaml.
 - conversation: step.progress
-  since: 1.10.0
   calls:
     - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}"}}
     - {is: claimed, operation: claimJob, body: {queues: ["${name}"], worker: w, lease_seconds: 3600}}
@@ -19,7 +18,6 @@
     - {is: first page, operation: listJobSteps, keep: {page: /next_page_token}, in_path: {job_id: "${job}"}, query: "page_size=1"}
     - {is: last page, operation: listJobSteps, in_path: {job_id: "${job}"}, query: "page_token=${page}"}
 - conversation: step.children
-  since: 1.10.0
   calls:
     - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}", max_attempts: 1}}
     - {is: claimed, operation: claimJob, body: {queues: ["${name}"], worker: w, lease_seconds: 3600}}
@@ -37,7 +35,6 @@
     - {is: children listed, operation: listJobs, query: "queue=${name}&parent_id=${job}"}
     - {is: children counted, operation: countJobs, query: "queue=${name}&parent_id=${job}&group_by=state"}
 - conversation: step.cancelled
-  since: 1.10.0
   calls:
     - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}"}}
     - {is: claimed, operation: claimJob, body: {queues: ["${name}"], worker: w, lease_seconds: 3600}}

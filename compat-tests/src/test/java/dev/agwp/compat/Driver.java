@@ -94,7 +94,7 @@ public final class Driver implements AutoCloseable {
     return new Driver(command);
   }
 
-  /** The SDK that a release has for a language: today's in every language, Java's of every release. */
+  /** The SDK that a release has for a language: the first release has only Java's. */
   public static Optional<Driver> ofSdk(String language, String release) {
     return commandOf(language, release).map(Driver::new);
   }
@@ -105,7 +105,11 @@ public final class Driver implements AutoCloseable {
       return Optional.of(onClasses("dev.agwp.compat.JavaDriver", Releases.workerJar(release), WireFolder.jarOf(Span.class),
           WireFolder.jarOf(Context.class), WireFolder.jarOf(ComponentLoader.class)));
     }
-    return toolchainOf(language).filter(sdk -> release.equals(Releases.CURRENT)).map(sdk -> sdk.command("conformance", Map.of()));
+    if (release.equals(Releases.FIRST)) {
+      return Optional.empty();
+    }
+    Optional<Toolchain> sdk = release.equals(Releases.CURRENT) ? toolchainOf(language) : Optional.of(ReleasedSdks.of(language).toolchain());
+    return sdk.map(toolchain -> toolchain.command("conformance", Map.of()));
   }
 
   /** None for Java, which is no folder of sdk-generated. */

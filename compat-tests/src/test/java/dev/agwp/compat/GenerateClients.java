@@ -47,7 +47,7 @@ public final class GenerateClients {
       if (!Files.exists(sdk.resolve("generator.yaml")) || !folder.toolchain().isInstalled()) {
         continue;
       }
-      for (String release : Releases.builtOf(module.resolveSibling("spec"))) {
+      for (String release : Releases.releasedIn(module.resolveSibling("spec"))) {
         Path output = folder.generated(release);
         Path digest = output.resolveSibling(release + ".made-of");
         String inputs = WireFolder.digest(inputs(sdk, release));

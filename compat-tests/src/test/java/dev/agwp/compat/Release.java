@@ -1,7 +1,6 @@
 package dev.agwp.compat;
 
 import dev.agwp.testing.Command;
-import dev.agwp.testing.Command.Finished;
 import dev.agwp.testing.History;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,13 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /**
  * The server and the worker of a release, built from exactly its commit. A commit never changes, so its build is kept in the user's cache.
  *
- * @param version a version in spec/released, or one of {@link Releases#RELEASED_COMMITS}
+ * @param version a version in spec/released
  */
 public record Release(String version, Path folder) {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
@@ -34,7 +32,7 @@ public record Release(String version, Path folder) {
 
   /** Skips the test where this folder has no history to build from; in CI that fails. */
   public static synchronized Release of(String version) {
-    if (!Releases.promised().contains(version)) {
+    if (!Releases.released().contains(version)) {
       throw new AssertionError("there is no release " + version + " in spec/released");
     }
     Optional<Release> found = find(version);
@@ -46,7 +44,7 @@ public record Release(String version, Path folder) {
       Assumptions.abort("skipped: " + what);
     }
     if (!found.get().isBuilt()) {
-      buildWhatIsMissing(version);
+      buildWhatIsMissing();
     }
     return found.get();
   }
@@ -61,10 +59,6 @@ public record Release(String version, Path folder) {
   }
 
   private static Optional<String> commitOf(String version) {
-    if (Releases.RELEASED_COMMITS.containsKey(version)) {
-      Finished parsed = Command.run(ROOT, List.of("git", "rev-parse", "--verify", version + "^{commit}"));
-      return parsed.status() == 0 ? Optional.of(parsed.output().strip()) : Optional.empty();
-    }
     return History.commitsThatAdded(ROOT, "spec/released/" + version + "/SHA256SUMS").stream().findFirst();
   }
 
@@ -73,10 +67,8 @@ public record Release(String version, Path folder) {
   }
 
   /** With all others that are run, in one run of Maven: most of what a build takes by itself is its start. */
-  private static void buildWhatIsMissing(String asked) {
-    // A released commit can have the Maven coordinates of the release before it, so the two cannot share a reactor.
-    List<String> others = Releases.RELEASED_COMMITS.containsKey(asked) ? List.of() : Releases.built();
-    List<Release> missing = Stream.concat(Stream.of(asked), others.stream()).distinct().flatMap(version -> find(version).stream())
+  private static void buildWhatIsMissing() {
+    List<Release> missing = Releases.released().stream().flatMap(version -> find(version).stream())
         .filter(release -> !release.isBuilt()).toList();
     StringBuilder told = new StringBuilder();
     missing.forEach(release -> told.append(release.unpack()));

@@ -93,7 +93,7 @@ final class TomorrowTest {
   @Thorough
   void no_client_of_today_breaks_on_an_open_set_that_grew(Client client) throws Exception {
     try (AutoCloseable process = client.process()) {
-      Scenario.Result result = scenario.run(client.calls(), Map.of());
+      Scenario.Result result = scenario.run(client.calls());
 
       assertThat(result.wrong()).isEmpty();
       assertThat(result.applied() + result.notInTheSdk()).isEqualTo(Operation.of(CONTRACT).size());

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.compat.WireDifferences.Named;
 import dev.agwp.testing.CiTier;
-import dev.agwp.testing.Extended;
-import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -76,14 +74,12 @@ final class WireFixturesTest {
 
   @ParameterizedTest
   @MethodSource("languages")
-  @Extended
   void messages_of_a_clients_own_release_and_of_older_ones_come_back_as_they_were(WireFolder language) throws IOException {
     assertOnlyNamedDifferences(language, false);
   }
 
   @ParameterizedTest
   @MethodSource("languages")
-  @Extended
   void of_a_newer_message_an_old_client_reads_what_it_knows(WireFolder language) throws IOException {
     assertOnlyNamedDifferences(language, true);
   }
@@ -94,7 +90,7 @@ final class WireFixturesTest {
     List<String> unexplained = new ArrayList<>();
     Set<String> shown = new TreeSet<>();
     int read = 0;
-    for (String client : Releases.builtAndToday()) {
+    for (String client : Releases.all()) {
       Driver driver = DRIVERS.computeIfAbsent(language.language() + " " + client, key -> Driver.ofWire(language, client));
       for (Fixture fixture : fixtures(release -> newer == age(release) > age(client))) {
         Fixture known = newer ? fixture.asOf(client) : fixture;
@@ -113,9 +109,7 @@ final class WireFixturesTest {
     }
 
     assertThat(unexplained).isEmpty();
-    if (Thorough.ASKED) {
-      assertThat(shown).containsAll(listed(named, newer));
-    }
+    assertThat(shown).containsAll(listed(named, newer));
     assertThat(read).isPositive();
   }
 

@@ -124,7 +124,7 @@ public record WireFolder(String language, Path module, Toolchain toolchain) {
     Predicate<String> generated = Pattern.compile(toolchain.properties().getProperty("generated", "")).asMatchPredicate();
     Predicate<String> sdks = Pattern.compile(toolchain.properties().getProperty("sdk", "")).asMatchPredicate();
     Path spec = module.resolveSibling("spec");
-    for (String release : Stream.concat(Releases.builtOf(spec).stream(), Stream.of(Releases.CURRENT)).toList()) {
+    for (String release : Stream.concat(Releases.releasedIn(spec).stream(), Stream.of(Releases.CURRENT)).toList()) {
       boolean today = release.equals(Releases.CURRENT);
       add(parts, release, generated(release), generated);
       add(parts, release, sdk().resolve(language).resolve("package"), sdks);

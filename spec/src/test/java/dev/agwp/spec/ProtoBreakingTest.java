@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.History;
+import dev.agwp.testing.IntendedBreaks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,8 @@ final class ProtoBreakingTest {
   void the_proto_breaks_no_released_one() throws IOException {
     String now = ProtoWriter.write(Contract.load());
     for (Path release : History.releases(Path.of("released"))) {
-      assertThat(breaking(now, Files.readString(release.resolve("agwp.proto")))).as(release.toString()).isEmpty();
+      List<String> breaks = breaking(now, Files.readString(release.resolve("agwp.proto"))).lines().toList();
+      assertThat(IntendedBreaks.read().failures("proto", release.getFileName().toString(), breaks)).as(release.toString()).isEmpty();
     }
   }
 

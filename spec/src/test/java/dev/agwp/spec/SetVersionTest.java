@@ -30,7 +30,7 @@ final class SetVersionTest {
   private static final Path GO_DOC = Path.of("sdk-generated/go/package/doc.go");
   private static final Path GO_SBOM = Path.of("sdk-generated/go/package/internal/tools/sbom.cdx.json");
   /** What tells of releases that were, and is right for ever. */
-  private static final Pattern HISTORY = Pattern.compile("spec/released/.*|spec/CHANGELOG\\.md|.*/results/.*|.*\\.(pb|png)");
+  private static final Pattern HISTORY = Pattern.compile("spec/released/.*|spec/CHANGELOG\\.md|.*/results/.*|.*\\.(pb|png|gz|bundle)");
   /** A version that is declared within three lines of our name, or is in the name of a package of ours. */
   private static final Pattern STATED = Pattern
       .compile("(?i)(agwp(.*\\n){0,3}.*version\\W{1,5}|agwp[\\w./-]*(-|==|[@ :]v?))(\\Q%s\\E|\\Q%s\\E|\\Q%s\\E)\\b"

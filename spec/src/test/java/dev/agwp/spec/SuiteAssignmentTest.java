@@ -20,7 +20,7 @@ final class SuiteAssignmentTest {
   private static final Pattern COMMENT_OR_IMPORT = Pattern.compile("(?m)^ *(import |/?\\*|//).*\n");
   private static final Pattern BEFORE_MEMBER = Pattern.compile("(?m)(?<=[;{}]\n)\n*(?=^  [^ }])");
   private static final Pattern MEMBER_NAME = Pattern.compile("(?m)^  (?=\\w)[^=(\n]*?(\\w+) ?[=({]");
-  private static final String READS_THE_TIER = "WallClock\\.|Thorough\\.ASKED|Releases\\.built";
+  private static final String READS_THE_TIER = "WallClock\\.|Thorough\\.ASKED";
 
   /** The source of each test class, by its path below dev/agwp. */
   private static final Map<String, String> SOURCES = sources();

@@ -85,7 +85,7 @@ final class TidyTest {
     List<String> broken = new ArrayList<>();
     for (Path file : Repository.files()) {
       String name = file.toString();
-      if (!name.endsWith(".pb") && !name.endsWith(".png")) {
+      if (!name.matches(".*\\.(pb|png|gz|bundle)")) {
         TidyRules.placesOfOneMachine(Repository.read(file)).forEach(line -> broken.add(name + ":" + line));
       }
     }

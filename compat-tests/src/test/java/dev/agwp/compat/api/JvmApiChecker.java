@@ -1,6 +1,7 @@
 package dev.agwp.compat.api;
 
 import dev.agwp.compat.Release;
+import dev.agwp.compat.ReleasedSdks;
 import dev.agwp.compat.Releases;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
@@ -10,7 +11,6 @@ import japicmp.model.JApiBehavior;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiParameter;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,27 +22,13 @@ import java.util.stream.Stream;
 final class JvmApiChecker implements ApiChecker {
   /** The packages of users. The commands in {@code worker} are not a library, and {@code internal.stock} is not promised. */
   private static final Pattern PUBLIC_API = Pattern.compile("dev\\.agwp\\.(attestation|kotlin|sdk)\\.(?!worker\\.|internal\\.stock\\.).*");
-  /**
-   * Not promised (spec/compatibility.md): classes that implement a client interface, which changes with each operation, and {@code copy} of a
-   * Kotlin message, which gains a parameter with each field.
-   */
-  private static final Pattern NOT_PROMISED = Pattern.compile(
-      "dev\\.agwp\\.kotlin\\.(apis\\..* METHOD_(ADDED_TO_INTERFACE|ABSTRACT_NOW_DEFAULT)|models\\.\\w+\\.copy\\(.* METHOD_REMOVED)");
+  /** Not promised (spec/compatibility.md): {@code copy} of a Kotlin message, which gains a parameter with each field. */
+  private static final Pattern NOT_PROMISED = Pattern.compile("dev\\.agwp\\.kotlin\\.models\\.\\w+\\.copy\\(.* METHOD_REMOVED");
 
   private final String language;
-  private final String firstRelease;
 
-  private JvmApiChecker(String language, String firstRelease) {
+  JvmApiChecker(String language) {
     this.language = language;
-    this.firstRelease = firstRelease;
-  }
-
-  static JvmApiChecker java() {
-    return new JvmApiChecker("java", "1.0.0");
-  }
-
-  static JvmApiChecker kotlin() {
-    return new JvmApiChecker("kotlin", "1.3.0");
   }
 
   @Override
@@ -51,20 +37,16 @@ final class JvmApiChecker implements ApiChecker {
   }
 
   @Override
-  public String firstRelease() {
-    return firstRelease;
-  }
-
-  @Override
-  public List<String> breakingChangesSince(Release release) throws IOException {
+  public List<String> breakingChanges() {
+    Release release = Release.of(Releases.newest());
     if (language.equals("kotlin")) {
-      ReleasedSdks.buildKotlin(release);
+      ReleasedSdks.of(language);
     }
     JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
     options.setAccessModifier(AccessModifier.PROTECTED);
     options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
     List<JApiClass> classes = new JarArchiveComparator(options)
-        .compare(jars(release.folder(), Releases.versionOf(release.version())), jars(Path.of(".."), System.getProperty("agwp.version")));
+        .compare(jars(release.folder(), release.version()), jars(Path.of(".."), System.getProperty("agwp.version")));
 
     List<JApiClass> compared = classes.stream().filter(JvmApiChecker::wasPublicApi).toList();
     if (compared.isEmpty()) {

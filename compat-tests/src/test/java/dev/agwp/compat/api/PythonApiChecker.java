@@ -1,8 +1,7 @@
 package dev.agwp.compat.api;
 
-import dev.agwp.compat.Release;
+import dev.agwp.compat.ReleasedSdks;
 import dev.agwp.testing.Command;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,14 +17,9 @@ final class PythonApiChecker implements ApiChecker {
   }
 
   @Override
-  public String firstRelease() {
-    return "1.3.0";
-  }
-
-  @Override
-  public List<String> breakingChangesSince(Release release) throws IOException {
+  public List<String> breakingChanges() {
     Command.installed("python3", "python3");
-    Path current = ReleasedSdks.current(language());
+    Path current = current();
     // The environment of the SDK has the libraries that the package imports.
     String python = current.resolve(".venv/bin/python").toString();
     if (!Files.isDirectory(GRIFFE)) {
@@ -33,7 +27,7 @@ final class PythonApiChecker implements ApiChecker {
           "--requirement", "requirements-lock.txt", "--target", GRIFFE.toString())).orThrow();
     }
     ProcessBuilder compare = new ProcessBuilder(python, "-B", SCRIPTS.resolve("breaking_changes.py").toString(),
-        ReleasedSdks.sources(release, language()).toString(), current.toString());
+        ReleasedSdks.of(language()).target().toString(), current.toString());
     compare.environment().put("PYTHONPATH", GRIFFE.toString());
     return Command.run(compare).orThrow().lines().toList();
   }

@@ -217,13 +217,18 @@ abstract class DrivenWorker implements ConformanceTable.Column {
 
   /** By the SDK under test, with parameters and fields of the request in one {@link #message}. */
   JsonNode call(String id, String fields) {
+    JsonNode told = callAt(SharedServer.uri(), id, fields);
+    assertThat(told.get("event").asText()).as("%s: %s", id, told).isEqualTo("answer");
+    return told.get("body");
+  }
+
+  /** As {@link #call}, but returns the driver's whole event, which may be an error. */
+  JsonNode callAt(URI server, String id, String fields) {
     Operation operation = OPERATIONS.stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
     ObjectNode given = message(fields);
     Map<String, JsonNode> parameters = given.propertyStream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     ObjectNode request = operation.request() == null ? null : given.remove(operation.pathParameters());
-    JsonNode told = driver.ask(new Operation.Call(operation, parameters, request).order(SharedServer.uri().toString(), "json", request));
-    assertThat(told.get("event").asText()).as("%s: %s", id, told).isEqualTo("answer");
-    return told.get("body");
+    return driver.ask(new Operation.Call(operation, parameters, request).order(server.toString(), "json", request));
   }
 
   /** @param fields as YAML has them in braces; QUEUE stands for the queue of this test */

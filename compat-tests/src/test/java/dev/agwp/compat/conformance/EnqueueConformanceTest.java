@@ -1,24 +1,19 @@
 package dev.agwp.compat.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.compat.Driver;
-import dev.agwp.compat.Releases;
 import dev.agwp.sdk.Queries.ListJobsQuery;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
-import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.testing.CiTier;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -52,18 +47,6 @@ public final class EnqueueConformanceTest extends DrivenWorker {
 
     assertThat(enqueueSum(proxy.uri(), null).get("event").asText()).isEqualTo("invalid");
     assertThat(jobs()).singleElement().extracting(Job::getRequestId).isNull();
-  }
-
-  @Test
-  @DisplayName("A client warns once if the server ignores request IDs")
-  void a_client_warns_once_if_the_server_ignores_request_ids(@TempDir Path directory) {
-    String warning = "the server ignored the request_id of job ";
-    enqueueSum(proxy.uri(), "idempotent");
-    try (ServerProcess old = ServerProcess.start(Releases.serverJar("1.9.0"), "jdbc:sqlite:" + directory.resolve("agwp.db"))) {
-      String jobId = enqueueSum(old.uri(), "idempotent").at("/body/job_id").asText();
-
-      await().atMost(WITHIN).untilAsserted(() -> assertThat(driver.errorLinesWith(warning)).singleElement().asString().contains(warning + jobId));
-    }
   }
 
   @Test

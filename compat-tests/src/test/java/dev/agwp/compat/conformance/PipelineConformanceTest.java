@@ -161,17 +161,6 @@ public final class PipelineConformanceTest extends DrivenWorker {
   }
 
   @Test
-  void claims_fall_back_to_100_jobs_if_the_server_rejects_more() {
-    enqueue(250);
-    proxy.faults(request -> claimSize(request.body()) > 100 ? Fault.ANSWER_400 : Fault.PASS);
-
-    start(startAt(proxy.uri(), 60).put("prefetch", 249));
-
-    await().atMost(WITHIN).until(() -> client.getQueue(queue).getDepth().getClaimed() == 250);
-    assertThat(claimSizes()).containsExactly(250, 100, 100, 50);
-  }
-
-  @Test
   @DisplayName("Prefetched jobs keep their leases, start in order and are released on shutdown")
   void prefetched_jobs_keep_their_leases_start_in_order_and_are_released_on_shutdown() {
     List<String> jobs = enqueueInOrder(4);

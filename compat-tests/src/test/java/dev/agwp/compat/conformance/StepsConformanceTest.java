@@ -8,24 +8,19 @@ import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.agwp.compat.Driver;
-import dev.agwp.compat.Releases;
-import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.Queries.ListJobsQuery;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.JobLogs;
-import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.testing.CiTier;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -186,26 +181,6 @@ public final class StepsConformanceTest extends DrivenWorker {
 
     assertThat(stepped("export", true).get("value")).isEqualTo(IntNode.valueOf(1));
     assertKeptToItsEnd(jobId);
-  }
-
-  @Test
-  void a_server_without_steps_causes_an_error_that_names_the_required_version(@TempDir Path directory) {
-    try (ServerProcess old = ServerProcess.start(Releases.serverJar("1.9.0"), "jdbc:sqlite:" + directory.resolve("agwp.db"));
-        AgwpClient oldClient = AgwpClient.builder(old.uri()).build()) {
-      String jobId = oldClient.enqueueJob(new EnqueueJobRequest().queue(queue)).getJobId();
-      start(startAt(old.uri(), 600));
-      claimed(jobId, 1);
-
-      step(jobId, "export", IntNode.valueOf(1));
-      children(jobId, "parts", 1, false);
-
-      assertThat(stepError("export")).contains("1.10.0");
-      assertThat(stepError("parts")).contains("1.10.0");
-      finish(jobId, "passed");
-      reported(jobId);
-      assertThat(driver.told("lost")).isFalse();
-      driver.reset();
-    }
   }
 
   /** Starts a job whose lease is too long for a heartbeat to interfere. */

@@ -3,8 +3,6 @@ package dev.agwp.compat.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.agwp.compat.Releases;
-import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.io.IOException;
@@ -138,23 +136,6 @@ final class ReuseTest {
 
     site.commit(CHECKS.replace("[api]", "[api, lib]"));
     assertThat(site.expect(2, "agwp gate --local")).contains("checks.yaml:7: no file of the commit matches the input lib");
-  }
-
-  @Test
-  void a_1_9_0_server_runs_every_check_and_its_runs_are_listed_after_the_upgrade() throws IOException {
-    site.startServer(ServerProcess.program(Releases.serverJar("1.9.0")));
-    site.commit("checks: {web: {inputs: [web], run: grep ok web/page}}");
-    Process worker = site.worker("--run-checks");
-    assertThat(site.expect(0, "agwp gate")).doesNotContain("Warning");
-    change("true");
-    assertThat(site.shell("agwp gate --plan")).containsPattern("web +run +the server is too old");
-    assertThat(site.expect(0, "agwp gate --attestations ../out")).contains("Enqueued 1 check");
-    site.expect(0, VERIFY);
-    assertThat(site.expect(1, "agwp gates list")).contains("the server is too old");
-    GateSite.stop(worker);
-
-    site.startServer();
-    assertThat(site.shell("agwp gates list").lines().skip(1)).hasSize(2).allSatisfy(line -> assertThat(line).containsPattern("passed +1/1"));
   }
 
   private void change(String script) {

@@ -8,7 +8,6 @@ import dev.agwp.compat.Releases;
 import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.spec.Contract;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +20,7 @@ final class MatrixFixturesTest {
   @Test
   void the_server_applies_the_fixture_of_every_operation(@TempDir Path directory) {
     try (HostedServer server = HostedServer.start(directory)) {
-      Scenario.Result result = new Scenario(new Plain(server.uri()), CONTRACT, CONTRACT).run(CLIENT, Map.of());
+      Scenario.Result result = new Scenario(new Plain(server.uri()), CONTRACT, CONTRACT).run(CLIENT);
 
       assertThat(result.wrong()).isEmpty();
       assertThat(result.applied()).isEqualTo(Operation.of(CONTRACT).size());

@@ -1,104 +1,76 @@
 package dev.agwp.compat.matrix;
 
+import dev.agwp.compat.Releases;
 import dev.agwp.compat.matrix.MatrixTest.Cell;
 import dev.agwp.compat.matrix.MatrixTest.WorkerCell;
-import dev.agwp.testing.Thorough;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The matrix for people: a row a client, a column a server, as a page and as lines for the log. */
-public final class MatrixPage {
-  private static final String HEAD = """
-      # AGWP compatibility matrix
+/** Writes the matrix as Markdown. Clients with the same results share a row. */
+final class MatrixPage {
+  private static final String PAGE = """
+      # Compatibility matrix
 
-      %s Made by
+      This page shows which clients work with which servers. The [changelog](../../spec/CHANGELOG.md) names the newest release. The
+      [compatibility gate](../README.md#the-matrix) generates the page, and fails if the page is out of date.
 
-      ```
-      CI=true mvn -pl compat-tests -am verify%s -Dtest=MatrixTest -Dsurefire.failIfNoSpecifiedTests=false
-      ```
+      ## Clients
 
-      A cell: how many operations did what they should, and how many the server's release does not have; then what came of a heartbeat and a
-      completion with no fencing token, with 0, with the current number and with a stale one: **a**pplied, **r**efused, **c**annot be sent.
-      Where a stale token is applied the server is of 1.0.0, which does not know the field. `current` is what stands in this repository.
-      Pairs of two releases are not run, because no change can affect them.
+      The last three columns show what happens to a heartbeat and a completion with that fencing token. A token of 0 counts as none. Release 1.0.0
+      has no fencing token: its clients cannot send one, and its server ignores one.
 
+      | Client | Server | Operations | No token | Current token | Stale token | Tested with |
+      | --- | --- | --- | --- | --- | --- | --- |
+      %s
+
+      ## Workers
+
+      | Worker | Server | Result | Tested with |
+      | --- | --- | --- | --- |
+      %s
       """;
 
-  private final List<String> servers;
-  private final List<Cell> cells;
-  private final List<WorkerCell> workers;
-  private final List<String> changed;
-  private final Duration took;
+  private MatrixPage() {}
 
-  MatrixPage(List<String> servers, List<Cell> cells, List<WorkerCell> workers, List<String> changed, Duration took) {
-    this.servers = servers;
-    this.cells = cells;
-    this.workers = workers;
-    this.changed = changed;
-    this.took = took;
+  static String of(List<Cell> cells, List<WorkerCell> workers) {
+    return PAGE.formatted(
+        rows(cells, MatrixPage::results, cell -> cell.client().name()),
+        rows(workers, cell -> List.of(worker(cell), label(cell.server()), cell.result()), WorkerCell::language));
   }
 
-  /** Shows the lines of the last run once: a build that runs no matrix shows none. */
-  public static void main(String[] args) throws IOException {
-    Path lines = Path.of(args[0]);
-    if (Files.exists(lines)) {
-      System.out.print(Files.readString(lines));
-      Files.delete(lines);
+  /** The newest release has no number here, so that cutting a release leaves the page valid. */
+  private static String label(String release) {
+    return release.equals(Releases.CURRENT) ? "main" : release.equals(Releases.FIRST) ? release : "newest release";
+  }
+
+  private static String worker(WorkerCell cell) {
+    return label(cell.release()) + (cell.requiresFencing() ? ", with `require_fencing`" : "");
+  }
+
+  private static List<String> results(Cell cell) {
+    Map<Token, String> tokens = cell.tokens();
+    return List.of(label(cell.client().release()), label(cell.server()), operations(cell), tokens.get(Token.NONE), tokens.get(Token.CURRENT),
+        tokens.get(Token.STALE));
+  }
+
+  private static String operations(Cell cell) {
+    Scenario.Result result = cell.operations();
+    if (!result.wrong().isEmpty()) {
+      return "Some differ; see the [intended breaks](../../spec/intended-breaks.yaml)";
     }
+    if (cell.server().equals(Releases.FIRST)) {
+      return "Claim, heartbeat, complete and fail work" + (result.tooOld() > 0 ? "; other calls report that the server is too old" : "");
+    }
+    return result.notServed() == 0 ? "All work" : "All that the server has work";
   }
 
-  void write(Path page, Path lines) throws IOException {
-    StringBuilder text = new StringBuilder(HEAD.formatted(size(), Thorough.ASKED ? " -Dthorough" : ""));
-    table(text, "client", cells, cell -> cell.row().client() + ", " + cell.row().format(), Cell::server, MatrixPage::shown);
-    text.append("\nA worker of today that requires fencing works with a server, or refuses it and strands no job:\n\n");
-    table(text, "worker", workers, WorkerCell::language, WorkerCell::server, cell -> cell.isRight() ? cell.shown() : "**WRONG**");
-    String wrong = wrong();
-    text.append(wrong.isEmpty() ? "\nNothing is wrong.\n" : "\n## What is wrong\n\n" + wrong);
-    Files.writeString(page, text);
-    Files.writeString(lines, "The compatibility matrix is target/matrix.md. " + size() + "\n" + wrong);
-  }
-
-  private String size() {
-    int calls = cells.stream().mapToInt(cell -> cell.operations().applied() + cell.operations().notServed() + 2 * cell.tokens().size()).sum();
-    int values = cells.stream().mapToInt(cell -> cell.operations().values()).sum();
-    return "%d clients, %d servers, %d cells, %d calls of clients under test, in which %d fields were found as they were sent, in %d seconds."
-        .formatted(cells.stream().map(Cell::row).distinct().count(), servers.size(), cells.size() + workers.size(), calls, values, took.toSeconds());
-  }
-
-  private static String shown(Cell cell) {
-    return cell.isRight() ? cell.shown() + " · " + cell.tokens().stream().map(each -> each.substring(0, 1)).collect(Collectors.joining())
-        : "**WRONG**";
-  }
-
-  private <C> void table(StringBuilder text, String corner, List<C> all, Function<C, String> row, Function<C, String> column,
-      Function<C, String> shown) {
-    text.append("| ").append(corner).append(" | ").append(String.join(" | ", servers)).append(" |\n|").append(" --- |".repeat(servers.size() + 1))
-        .append('\n');
-    Map<String, List<C>> rows = all.stream().collect(Collectors.groupingBy(row, LinkedHashMap::new, Collectors.toList()));
-    rows.forEach((name, ofRow) -> {
-      Map<String, C> byServer = ofRow.stream().collect(Collectors.toMap(column, Function.identity()));
-      text.append("| ").append(name);
-      servers.forEach(server -> text.append(" | ").append(byServer.containsKey(server) ? shown.apply(byServer.get(server)) : ""));
-      text.append(" |\n");
-    });
-  }
-
-  private String wrong() {
-    StringBuilder wrong = new StringBuilder();
-    changed.forEach(line -> wrong.append("- ").append(line).append('\n'));
-    cells.stream().filter(cell -> !cell.isRight()).forEach(cell -> {
-      wrong.append("- ").append(cell.row().client()).append(", ").append(cell.row().format()).append(" on ").append(cell.server()).append(": ")
-          .append(cell.shown()).append(" of ").append(cell.expected()).append(", tokens ").append(cell.tokens()).append('\n');
-      cell.operations().wrong().forEach(line -> wrong.append("  - ").append(line).append('\n'));
-    });
-    workers.stream().filter(cell -> !cell.isRight()).forEach(cell -> wrong.append("- ").append(cell).append('\n'));
-    return wrong.toString();
+  private static <T> String rows(List<T> cells, Function<T, List<String>> results, Function<T, String> name) {
+    Map<List<String>, String> rows = cells.stream()
+        .collect(Collectors.groupingBy(results, LinkedHashMap::new, Collectors.mapping(name, Collectors.joining(", "))));
+    return rows.entrySet().stream().map(row -> "| " + String.join(" | ", row.getKey()) + " | " + row.getValue() + " |")
+        .collect(Collectors.joining("\n"));
   }
 }

@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,7 +100,7 @@ final class MatrixSabotageTest {
       Driver driver = sabotage.format.equals("json") ? sdk : wire;
       Scenario scenario = new Scenario(new Plain(between.uri()), CONTRACT, CONTRACT);
 
-      List<String> wrong = scenario.run(new MatrixClient.OfDriver(driver, sabotage.format, CONTRACT), Map.of()).wrong();
+      List<String> wrong = scenario.run(new MatrixClient.OfDriver(driver, sabotage.format, CONTRACT)).wrong();
 
       assertThat(wrong).allSatisfy(line -> assertThat(sabotage.spoiled).contains(line.replaceFirst(":.*", "")));
       sabotage.spoiled.forEach(operation -> assertThat(wrong).anyMatch(line -> line.startsWith(operation + ":")));

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToIntBiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +27,10 @@ public final class Scenario {
   /** Of the audit log's head: there only until what others have done is sealed. */
   private static final String COMES_AND_GOES = "unsealed_age_seconds";
   private static final Set<Integer> NOT_SERVED = Set.of(404, 405);
+  /** What every client can still do on the first release (ADR-0012). */
+  private static final Set<String> WORKER_CALLS = Set.of("claimJob", "heartbeatJob", "completeJob", "failJob");
+  /** Workers make these calls too, so the SDKs pass on the response of any server. */
+  private static final Set<String> UNCHECKED_CALLS = Set.of("getJob", "releaseJob", "heartbeatJobs", "completeJobs", "failJobs");
   private static final Set<String> READS_BY_POST = Set.of("listDependencyArtifacts", "getDependencyArtifact", "findReusableResults", "findStep");
 
   private final Plain plain;
@@ -56,10 +61,11 @@ public final class Scenario {
   /**
    * What came of the operations of one client.
    *
+   * @param tooOld how many calls failed because the server is too old
    * @param values how many fields were found as they were sent
    * @param wrong what was not as it should be, by operation
    */
-  public record Result(int applied, int notServed, int notInTheSdk, int faults, int values, List<String> wrong) {}
+  public record Result(int applied, int notServed, int notInTheSdk, int tooOld, int values, List<String> wrong) {}
 
   /** Finds the state in which the server applies the operation, and which fields its answer shows then. */
   private void rehearse(Operation operation) {
@@ -87,14 +93,22 @@ public final class Scenario {
     return shapes;
   }
 
-  /** @param faults the code of each operation that the server is known to refuse */
-  public Result run(MatrixClient client, Map<String, String> faults) {
+  public Result run(MatrixClient client) {
+    return run(operations, (operation, counts) -> served.contains(operation.id()) ? call(client, operation, counts) : unserved(client, operation));
+  }
+
+  /** For the first release: makes the calls of a worker, and has an SDK report for the other operations that the server is too old. */
+  Result runWorkerCalls(MatrixClient client, boolean isSdk) {
+    return run(operations.stream().filter(each -> WORKER_CALLS.contains(each.id()) || (isSdk && !UNCHECKED_CALLS.contains(each.id()))).toList(),
+        (operation, counts) -> WORKER_CALLS.contains(operation.id()) ? call(client, operation, counts) : tooOld(client, operation));
+  }
+
+  private static Result run(List<Operation> selected, ToIntBiFunction<Operation, int[]> check) {
     int[] counts = new int[5];
     List<String> wrong = new ArrayList<>();
-    for (Operation operation : operations) {
+    for (Operation operation : selected) {
       try {
-        counts[!served.contains(operation.id()) ? unserved(client, operation)
-            : faults.containsKey(operation.id()) ? faulty(client, operation, faults.get(operation.id())) : call(client, operation, counts)]++;
+        counts[check.applyAsInt(operation, counts)]++;
       } catch (AssertionError | RuntimeException different) {
         wrong.add(operation.id() + ": " + different.getMessage());
       }
@@ -259,11 +273,11 @@ public final class Scenario {
     return 1;
   }
 
-  private int faulty(MatrixClient client, Operation operation, String code) {
-    JsonNode told = client.call(plain.server(), operation.isRead() ? calls.get(operation.id())
-        : stage(operation, states.get(operation.id())).call(operation, contract, server));
-    if (!told.path("code").asText().equals(code)) {
-      throw new AssertionError("expectations.yaml says that it is refused with " + code + ", but the client was told " + told);
+  private int tooOld(MatrixClient client, Operation operation) {
+    Stage empty = new Stage(plain, Set.of(), Stage.STATES.get(0), operation, contract);
+    JsonNode result = client.call(plain.server(), empty.callUnserved(operation, contract));
+    if (!result.path("reason").asText().equals("server_too_old") || !result.path("detail").asText().contains("1.10.0 or later")) {
+      throw new AssertionError("the server is too old, but the client reported " + result);
     }
     return 3;
   }

@@ -55,7 +55,7 @@ final class MutatedRequestsTest {
   private static final String CLOSED = "closed";
   private static final Pattern NOT_IN_A_TARGET = Pattern.compile("[^!-~]");
 
-  private final Corpus corpus = Corpus.read(Releases.released().get(Releases.released().size() - 1));
+  private final Corpus corpus = Corpus.read(Releases.newest());
   private final Player player = new Player(corpus.contract(), Map.of());
   private final Mutants mutants = new Mutants(SEED);
   private final Map<List<String>, Integer> mutated = new HashMap<>();

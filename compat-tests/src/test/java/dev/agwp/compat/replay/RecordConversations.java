@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Has the conversations of every release that has none yet with its server, and freezes what it answers. They are had once more on
+ * Has the conversations of the newest release with its server, unless they are recorded, and freezes what it answers. They are had once more on
  * PostgreSQL, with the answers compared, so that nothing is frozen that chance decides.
  */
 public final class RecordConversations {
@@ -22,12 +22,11 @@ public final class RecordConversations {
 
   /** No arguments: the folder is that of the module. */
   public static void main(String[] args) throws IOException {
-    for (String release : Releases.released()) {
-      if (!Files.exists(Corpus.file(release))) {
-        Corpus corpus = record(release);
-        corpus.freeze();
-        System.out.println("Wrote " + corpus.exchanges().size() + " exchanges of " + release + " to " + Corpus.file(release));
-      }
+    String release = Releases.newest();
+    if (!Files.exists(Corpus.file(release))) {
+      Corpus corpus = record(release);
+      corpus.freeze();
+      System.out.println("Wrote " + corpus.exchanges().size() + " exchanges of " + release + " to " + Corpus.file(release));
     }
   }
 
@@ -40,11 +39,11 @@ public final class RecordConversations {
     Corpus answered;
     try (ServerProcess server = ServerProcess.start(jar, sqlite, Releases.serverOptions(release))) {
       answered = new Corpus(release, questions.contract(),
-          new Replay(questions.contract(), jar, sqlite, List.of(server.uri())).record(questions));
+          new Replay(questions.contract(), jar, sqlite, server.uri()).record(questions));
     }
     String url = Postgres.emptyDatabase();
     try (ServerProcess server = ServerProcess.start(jar, url, Releases.serverOptions(release))) {
-      List<Difference> byChance = new Replay(questions.contract(), jar, url, List.of(server.uri())).compare(answered, name -> true);
+      List<Difference> byChance = new Replay(questions.contract(), jar, url, server.uri()).compare(answered, name -> true);
       if (!byChance.isEmpty()) {
         throw new IllegalStateException("release " + release + " answers otherwise when it is asked again:\n"
             + String.join("\n", byChance.stream().map(Difference::toString).toList()));

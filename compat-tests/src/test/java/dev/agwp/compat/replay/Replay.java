@@ -15,11 +15,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 
-/** Plays conversations on servers of one database, and writes down or compares what they answer. */
+/** Plays conversations on a server, and records or compares its responses. */
 final class Replay {
   private final Credentials made;
   private final String databaseUrl;
-  private final List<URI> servers;
+  private final URI server;
   private final Map<String, String> credentials = new ConcurrentHashMap<>();
   private final Player player;
 
@@ -27,13 +27,12 @@ final class Replay {
    * Of a release's conversations.
    *
    * @param jar makes the credentials
-   * @param servers the calls of a conversation go to each in turn
    */
-  Replay(Contract contract, Path jar, String databaseUrl, List<URI> servers) {
+  Replay(Contract contract, Path jar, String databaseUrl, URI server) {
     // Before the first call: what a pause in the middle would let grow old is compared too.
     this.made = Credentials.madeBy(jar, AccessConversations.credentials(contract));
     this.databaseUrl = databaseUrl;
-    this.servers = servers;
+    this.server = server;
     this.player = new Player(contract, credentials);
   }
 
@@ -42,10 +41,9 @@ final class Replay {
     List<Exchange> answered = new ArrayList<>();
     corpus.conversations().values().forEach(conversation -> {
       Unknowns unknowns = begin(conversation);
-      for (int i = 0; i < conversation.size(); i++) {
-        Exchange exchange = conversation.get(i);
+      for (Exchange exchange : conversation) {
         remember(exchange, unknowns);
-        Played played = player.play(exchange, servers.get(i % servers.size()));
+        Played played = player.play(exchange, server);
         Exchange.Answer answer = played.answer();
         answered.add(exchange.answered(new Exchange.Answer(answer.status(), answer.headers(),
             answer.body() == null ? null : unknowns.written(answer.body(), "", played.sent()), answer.text(), answer.bytes())));
@@ -62,10 +60,9 @@ final class Replay {
         return;
       }
       Unknowns unknowns = begin(conversation);
-      for (int i = 0; i < conversation.size(); i++) {
-        Exchange exchange = conversation.get(i);
+      for (Exchange exchange : conversation) {
         remember(exchange, unknowns);
-        Played played = player.play(exchange, servers.get(i % servers.size()));
+        Played played = player.play(exchange, server);
         differences.addAll(Difference.between(exchange, played.answer(), played.sent(), unknowns));
       }
     });
@@ -90,6 +87,6 @@ final class Replay {
   private void awaitCredentialsAreAskedFor() {
     Exchange.Request request = new Exchange.Request("GET", "/v1/queues/none", Map.of(), null, null, null);
     Exchange anybody = new Exchange("credentials", "are asked for", "getQueue", null, request, null, null, null);
-    servers.forEach(server -> Awaitility.await().until(() -> player.play(anybody, server).answer().status() == 401));
+    Awaitility.await().until(() -> player.play(anybody, server).answer().status() == 401);
   }
 }

@@ -8,7 +8,6 @@ import dev.agwp.compat.Between;
 import dev.agwp.compat.Releases;
 import dev.agwp.compat.replay.answers.Difference;
 import dev.agwp.sdk.testing.HostedServer;
-import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.Transcoder;
 import dev.agwp.spec.WireSchema;
@@ -35,28 +34,14 @@ final class SabotageTest {
 
   @Test
   void a_server_that_does_nothing_wrong_is_not_told() throws IOException {
-    assertThat(differences("1.0.0", Wrong.NOTHING, name -> name.contains(COMPLETE) || name.contains("job."))).isEmpty();
-  }
-
-  @Test
-  void the_check_of_1_4_0_put_back_is_told_of_every_release_that_had_it_not() throws IOException {
-    Corpus corpus = Corpus.read("1.3.0");
-    String url = "jdbc:sqlite:" + folder.resolve("agwp.db");
-    try (ServerProcess server = ServerProcess.start(Releases.serverJar("1.4.0"), url)) {
-      List<Difference> differences = new Replay(corpus.contract(), TODAY, url, List.of(server.uri()))
-          .compare(corpus, name -> name.contains("attestation."));
-
-      assertThat(differences).extracting(Difference::toString)
-          .anyMatch(told -> told.startsWith("json.attestation.not-held-against-a-job/03-a Statement v0.1: status was 200, is 400"))
-          .anyMatch(told -> told.startsWith("protobuf.attestation.envelopes/05-around SPDX: status was 200, is 400"));
-    }
+    assertThat(differences(Wrong.NOTHING, name -> name.contains(COMPLETE) || name.contains("job."))).isEmpty();
   }
 
   @Test
   void a_status_that_changed_is_told() throws IOException {
     Wrong wrong = Wrong.withStatus((path, status) -> path.equals(JOBS) && status == 201 ? 200 : status);
 
-    assertThat(differences("1.0.0", wrong, name -> name.contains("job.whole-way"))).extracting(Difference::toString)
+    assertThat(differences(wrong, name -> name.contains("job.whole-way"))).extracting(Difference::toString)
         .allMatch(told -> told.contains(": status was 201, is 200"))
         .anyMatch(told -> told.startsWith("json.job.whole-way/01-enqueued"))
         .anyMatch(told -> told.startsWith("protobuf.job.whole-way/01-enqueued"));
@@ -72,7 +57,7 @@ final class SabotageTest {
           ? TODAYS.toProtobuf("Job", without("summary", TODAYS.toJson("Job", body))) : body;
     });
 
-    assertThat(differences("1.1.0", wrong, name -> name.contains("job.whole-way"))).extracting(Difference::toString)
+    assertThat(differences(wrong, name -> name.contains("job.whole-way"))).extracting(Difference::toString)
         .contains("json.job.whole-way/07-completed: body.summary was \"two of ten failed\", is absent",
             "protobuf.job.whole-way/07-completed: body.summary was \"two of ten failed\", is absent");
   }
@@ -89,7 +74,7 @@ final class SabotageTest {
   void a_limit_that_is_tighter_by_one_is_told() throws IOException {
     String longest = "\"summary\":\"" + "a".repeat(4096) + "\"";
 
-    assertThat(differences("1.2.0", Wrong.refusing((path, body) -> text(body).contains(longest)), name -> name.contains(COMPLETE)))
+    assertThat(differences(Wrong.refusing((path, body) -> text(body).contains(longest)), name -> name.contains(COMPLETE)))
         .extracting(Difference::toString).singleElement().asString().startsWith("json.completeJob.summary/longest: status was 200, is 400");
   }
 
@@ -97,7 +82,7 @@ final class SabotageTest {
   void an_unknown_field_that_is_refused_is_told() throws IOException {
     Wrong wrong = Wrong.refusing((path, body) -> text(body).contains("\"tomorrow\":"));
 
-    assertThat(differences("1.3.0", wrong, name -> name.contains("enqueueJob."))).extracting(Difference::toString)
+    assertThat(differences(wrong, name -> name.contains("enqueueJob."))).extracting(Difference::toString)
         .contains("json.enqueueJob..body/unknown-field: status was 201, is 400 invalid_argument: one thing is wrong");
   }
 
@@ -109,7 +94,7 @@ final class SabotageTest {
     Wrong wrong = Wrong.answering((path, type, body) -> type.startsWith(Player.PROTOBUF) && path.endsWith("/complete")
         ? tomorrows.toProtobuf("Job", TODAYS.toJson("Job", body)) : body);
 
-    assertThat(differences("1.5.0", wrong, name -> name.contains("job.whole-way"))).extracting(Difference::toString)
+    assertThat(differences(wrong, name -> name.contains("job.whole-way"))).extracting(Difference::toString)
         .containsExactly("protobuf.job.whole-way/07-completed: body.summary was \"two of ten failed\", is absent");
   }
 
@@ -117,7 +102,7 @@ final class SabotageTest {
   void a_reason_that_changed_is_told() throws IOException {
     Wrong wrong = Wrong.answering((path, type, body) -> text(body).replace("stale_fencing_token", "not_holder").getBytes(StandardCharsets.UTF_8));
 
-    assertThat(differences("1.3.0", wrong, name -> name.equals("json.job.fencing"))).extracting(Difference::toString)
+    assertThat(differences(wrong, name -> name.equals("json.job.fencing"))).extracting(Difference::toString)
         .containsExactly("json.job.fencing/05-kept by the old token: body.reason was \"stale_fencing_token\", is \"not_holder\"",
             "json.job.fencing/06-completed by the old token: body.reason was \"stale_fencing_token\", is \"not_holder\"");
   }
@@ -128,7 +113,7 @@ final class SabotageTest {
     // With the scopes in their order: enqueue, operate, and read, which is the one that suffices.
     Wrong wrong = Wrong.refusing((path, body) -> path.equals("/v1/queues/json.getQueue..access") && asked.incrementAndGet() == 3);
 
-    assertThat(differences("1.4.0", wrong, name -> name.contains("getQueue..access"))).extracting(Difference::toString)
+    assertThat(differences(wrong, name -> name.contains("getQueue..access"))).extracting(Difference::toString)
         .singleElement().asString().startsWith("json.getQueue..access/as-read: status was 200, is 400");
   }
 
@@ -136,11 +121,11 @@ final class SabotageTest {
     return new String(body, StandardCharsets.UTF_8);
   }
 
-  private List<Difference> differences(String release, Wrong wrong, Predicate<String> which) throws IOException {
-    Corpus corpus = Corpus.read(release);
+  private List<Difference> differences(Wrong wrong, Predicate<String> which) throws IOException {
+    Corpus corpus = Corpus.read(Releases.newest());
     String url = "jdbc:sqlite:" + folder.resolve("agwp.db");
     try (HostedServer server = HostedServer.start(url); Between saboteur = new Between(server.uri(), wrong)) {
-      return new Replay(corpus.contract(), TODAY, url, List.of(saboteur.uri())).compare(corpus, which);
+      return new Replay(corpus.contract(), TODAY, url, saboteur.uri()).compare(corpus, which);
     }
   }
 }

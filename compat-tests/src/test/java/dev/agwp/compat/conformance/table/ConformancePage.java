@@ -6,6 +6,7 @@ import dev.agwp.compat.conformance.BusyServerConformanceTest;
 import dev.agwp.compat.conformance.EnqueueConformanceTest;
 import dev.agwp.compat.conformance.FailuresConformanceTest;
 import dev.agwp.compat.conformance.KeptLeasesConformanceTest;
+import dev.agwp.compat.conformance.OldServerConformanceTest;
 import dev.agwp.compat.conformance.PayloadsConformanceTest;
 import dev.agwp.compat.conformance.PipelineConformanceTest;
 import dev.agwp.compat.conformance.QueueFeaturesConformanceTest;
@@ -13,7 +14,6 @@ import dev.agwp.compat.conformance.RuntimeConformanceTest;
 import dev.agwp.compat.conformance.SharedCallsConformanceTest;
 import dev.agwp.compat.conformance.StepsConformanceTest;
 import dev.agwp.compat.conformance.TypedJobsConformanceTest;
-import dev.agwp.compat.conformance.UpgradeConformanceTest;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,7 +43,7 @@ final class ConformancePage {
       Map.entry("Heartbeats and leases", KeptLeasesConformanceTest.class),
       Map.entry("Rate limiting and overload", BusyServerConformanceTest.class),
       Map.entry("Batching", SharedCallsConformanceTest.class),
-      Map.entry("Server upgrades", UpgradeConformanceTest.class),
+      Map.entry("Old servers", OldServerConformanceTest.class),
       Map.entry("Queue features", QueueFeaturesConformanceTest.class),
       Map.entry("Timeouts, logs and postponement", AttemptsConformanceTest.class),
       Map.entry("Typed jobs, middleware, signals and attestations", TypedJobsConformanceTest.class),

@@ -10,7 +10,6 @@ import dev.agwp.spec.Contract;
 import dev.agwp.spec.Contract.Operation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,12 +26,10 @@ public final class HandWritten {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
   private final Map<String, Operation> operations;
-  private final String version;
   private final boolean protobuf;
 
   private HandWritten(Contract contract, boolean protobuf) {
     this.operations = contract.operations().stream().collect(Collectors.toMap(Operation::id, Function.identity()));
-    this.version = contract.version();
     this.protobuf = protobuf;
   }
 
@@ -55,10 +52,7 @@ public final class HandWritten {
 
   private List<Exchange> read(JsonNode conversation) {
     Script script = new Script(conversation.get("conversation").asText(), protobuf, null);
-    boolean known = conversation.get("calls").valueStream()
-        .allMatch(call -> !call.has("operation") || operations.containsKey(call.get("operation").asText()));
-    boolean makesSense = Version.parse(version).compareTo(Version.parse(conversation.path("since").asText("1.0.0"))) >= 0;
-    if (known && makesSense && !(protobuf && conversation.path("json_only").asBoolean())) {
+    if (!(protobuf && conversation.path("json_only").asBoolean())) {
       conversation.get("calls").forEach(call -> script.add(exchange(script, call)));
     }
     return script.exchanges();

@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 public final class WorkingContractDiff {
   private WorkingContractDiff() {}
 
-  /** @param args the folder of releases, the file of accepted breaks, the format */
+  /** @param args the folder of releases, the format */
   public static void main(String[] args) throws IOException {
     Path released = Path.of(args[0]);
     Path newest = releases(released).get(0);
     // Not System.exit: this runs inside of Maven, and whether something breaks is told by the report and decided by the gate.
     ContractDiffCommand.execute(Path.of(""), System.in, System.out, System.err, newest.resolve("openapi.yaml").toString(),
-        released.resolveSibling("openapi.yaml").toString(), "--accepted", args[1], "--format", args[2]);
+        released.resolveSibling("openapi.yaml").toString(), "--format", args[1]);
   }
 
   /** Newest first. */

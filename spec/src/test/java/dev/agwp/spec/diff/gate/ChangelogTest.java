@@ -2,14 +2,13 @@ package dev.agwp.spec.diff.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agwp.spec.Contract;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -98,11 +97,11 @@ final class ChangelogTest {
 
   @Test
   void the_page_of_our_contract_changes_is_what_changelog_writes() throws IOException {
-    Deque<String> arguments = new ArrayDeque<>(List.of("openapi.yaml"));
-    WorkingContractDiff.releases(Path.of("released")).forEach(release -> arguments.addFirst(release.resolve("openapi.yaml").toString()));
-    arguments.addFirst("changelog");
+    // A release that is being cut is compared with the release before it.
+    Path previous = WorkingContractDiff.releases(Path.of("released")).stream().filter(release -> !release.endsWith(Contract.load().version()))
+        .findFirst().orElseThrow();
 
-    Run run = Run.in(Path.of(""), arguments.toArray(String[]::new));
+    Run run = Run.in(Path.of(""), "changelog", previous.resolve("openapi.yaml").toString(), "openapi.yaml");
 
     assertThat(run.errors()).isEmpty();
     Path written = Files.writeString(Path.of("target/contract-changes.md"), run.output().replaceFirst("# Changelog\n", """

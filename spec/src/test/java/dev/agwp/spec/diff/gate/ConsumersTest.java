@@ -80,7 +80,7 @@ final class ConsumersTest {
         agwp_claims_waiting 0.0
         """);
 
-    Run run = Run.in(Path.of("released"), "1.1.0/openapi.yaml", "1.0.0/openapi.yaml", "--consumers", list + "," + metrics);
+    Run run = Run.in(Path.of("released"), FencedContract.write(folder), "1.0.0/openapi.yaml", "--consumers", list + "," + metrics);
 
     assertThat(run.output()).contains("Affects 2 of 4 consumers: billing (completeJob, fencing_token), ci@build/1 (completeJob, fencing_token).",
         "Affects 0 of 4 consumers.");

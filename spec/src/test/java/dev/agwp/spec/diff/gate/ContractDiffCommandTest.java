@@ -12,18 +12,24 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The gate as somebody else's CI runs it. */
 final class ContractDiffCommandTest {
   private static final String OLD = "released/1.0.0/openapi.yaml";
-  private static final String NEW = "released/1.2.0/openapi.yaml";
+  private static String fenced;
 
   @TempDir
   private Path folder;
 
   private record Finished(int status, String output, String errors) {}
+
+  @BeforeAll
+  static void writeContract(@TempDir Path directory) throws IOException {
+    fenced = FencedContract.write(directory);
+  }
 
   /** Nobody waits for it, so nothing else would show that it fails. */
   @Test
@@ -33,12 +39,12 @@ final class ContractDiffCommandTest {
 
   @Test
   void what_breaks_nobody_ends_with_0_and_what_does_with_1() {
-    Finished forth = run(OLD, NEW, "--all");
+    Finished forth = run(OLD, fenced, "--all");
     assertThat(forth.status()).isZero();
     assertThat(forth.output()).startsWith("1.0.0 → 1.2.0: ").contains("none breaking",
         "info [request-property-added] compatible\n  Added optional request property `HeartbeatJobRequest.fencing_token` (integer int64).");
 
-    Finished back = run(NEW, OLD, "--all");
+    Finished back = run(fenced, OLD, "--all");
     assertThat(back.status()).isEqualTo(1);
     assertThat(back.output()).contains("error [request-property-removed] breaks old clients and generated source\n"
         + "  Removed request property `HeartbeatJobRequest.fencing_token`. The server will ignore or reject the value that clients send.");
@@ -48,7 +54,7 @@ final class ContractDiffCommandTest {
   @Test
   void a_file_that_was_cut_off_is_refused_by_its_name_and_yaml_in_braces_is_read() throws IOException {
     String cut = Files.writeString(folder.resolve("cut.yaml"), "openapi: 3.1.0\npaths:\n").toString();
-    assertThat(run(cut, NEW).errors()).contains("cut.yaml", "paths has no value");
+    assertThat(run(cut, fenced).errors()).contains("cut.yaml", "paths has no value");
 
     String split = Files.writeString(folder.resolve("split.yaml"), "{openapi: 3.1.0, paths: {/x: {$ref: part.json}}}").toString();
     Files.writeString(folder.resolve("part.json"), "{\"get\": {");
@@ -62,14 +68,14 @@ final class ContractDiffCommandTest {
   void the_table_shows_long_words_where_they_differ() throws IOException {
     String words = "Seconds the claim is held unless a heartbeat renews it, 1 to 86400. Defaults to 60.";
     Path changed = Files.writeString(folder.resolve("words.yaml"),
-        Files.readString(Path.of(NEW)).replace(words, words.replace("renews it", "renews the lease")));
+        Files.readString(Path.of(fenced)).replace(words, words.replace("renews it", "renews the lease")));
 
-    assertThat(run(NEW, changed.toString(), "--all").output()).containsPattern("renews it.*` to `.*renews the lease");
+    assertThat(run(fenced, changed.toString(), "--all").output()).containsPattern("renews it.*` to `.*renews the lease");
   }
 
   @Test
   void json_tells_programs_each_change_its_rule_whom_it_breaks_and_why() throws IOException {
-    JsonNode report = new ObjectMapper().readTree(run(NEW, OLD, "--format", "json").output());
+    JsonNode report = new ObjectMapper().readTree(run(fenced, OLD, "--format", "json").output());
 
     assertThat(report.get("before").asText()).isEqualTo("1.2.0");
     assertThat(report.get("breaking").asInt()).isPositive();
@@ -85,7 +91,7 @@ final class ContractDiffCommandTest {
   void html_is_a_page_that_needs_nothing_else() throws IOException {
     Path page = folder.resolve("changes.html");
 
-    Finished finished = run(OLD, NEW, "--format", "html", "--output", page.toString());
+    Finished finished = run(OLD, fenced, "--format", "html", "--output", page.toString());
 
     assertThat(finished.status()).isZero();
     assertThat(finished.output()).isEmpty();
@@ -171,19 +177,19 @@ final class ContractDiffCommandTest {
     Path aliased = Files.writeString(folder.resolve("aliased.yaml"), "openapi: 3.0.3\npaths: {}\nx: &a {x: *a}\n");
     Path twice = Files.writeString(folder.resolve("twice.yaml"), "openapi: 3.0.3\npaths: {}\npaths: {/a: {}}\n");
     Path behind = Files.writeString(folder.resolve("behind.yaml"), "openapi: 3.0.3\npaths: {/a: {$ref: other.yaml}}\n");
-    Path copy = Files.copy(Path.of(NEW), folder.resolve("copy.yaml"));
+    Path copy = Files.copy(Path.of(fenced), folder.resolve("copy.yaml"));
     assertRefused("*a is inside the value that it refers to", aliased.toString(), OLD);
     assertRefused("Duplicate", twice.toString(), OLD);
     assertRefused("other.yaml: there is no such file", behind.toString(), OLD);
     assertRefused("there is nothing to compare", Files.writeString(folder.resolve("empty.yaml"), "openapi: 3.1.0\n").toString(), OLD);
     assertRefused(folder + ": cannot be read", folder.toString(), OLD);
     assertRefused("is one of the documents", OLD, copy.toString(), "--output", copy.toString());
-    assertThat(Files.readString(copy)).isEqualTo(Files.readString(Path.of(NEW)));
-    assertRefused("create its directory first", OLD, NEW, "--output", folder.resolve("none/report").toString());
+    assertThat(Files.readString(copy)).isEqualTo(Files.readString(Path.of(fenced)));
+    assertRefused("create its directory first", OLD, fenced, "--output", folder.resolve("none/report").toString());
     assertRefused("Missing required parameter", OLD);
-    assertRefused("Invalid value for option '--format'", OLD, NEW, "--format", "pdf");
-    assertRefused("Unknown option", OLD, NEW, "--strict");
-    assertRefused("expected a list", OLD, NEW, "--accepted", swagger.toString());
+    assertRefused("Invalid value for option '--format'", OLD, fenced, "--format", "pdf");
+    assertRefused("Unknown option", OLD, fenced, "--strict");
+    assertRefused("expected a list", OLD, fenced, "--accepted", swagger.toString());
     assertThat(run("--help").output()).contains("Exit status: 0 if the check passes");
   }
 

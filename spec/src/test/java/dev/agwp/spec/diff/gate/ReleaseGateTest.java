@@ -9,6 +9,7 @@ import dev.agwp.spec.diff.CompatibleMutations;
 import dev.agwp.spec.diff.ContractDiff;
 import dev.agwp.spec.diff.Mutation;
 import dev.agwp.spec.diff.Rule;
+import dev.agwp.testing.IntendedBreaks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The gate: a breaking change against any released contract does not land, unless it was accepted by name. */
+/** The gate: a breaking change against any released contract does not land, unless it is an intended break. */
 final class ReleaseGateTest {
   private static final Change A_BREAK = new Change(Rule.REQUEST_PROPERTY_REMOVED, "FailJobRequest.reason", "string", "");
   private static final String ACCEPTED = """
@@ -32,12 +33,13 @@ final class ReleaseGateTest {
   @Test
   void the_working_contract_breaks_no_released_one() throws IOException {
     Contract now = Contract.load();
-    AcceptedBreaks accepted = AcceptedBreaks.parse(Files.readString(Path.of("accepted-breaks.yaml")));
     List<Path> releases = WorkingContractDiff.releases(Path.of("released"));
     assertThat(releases).isNotEmpty();
     for (Path release : releases) {
       List<Change> changes = ContractDiff.between(Contract.parse(Files.readString(release.resolve("openapi.yaml"))), now);
-      assertThat(accepted.notAccepted(changes, now.version().replace("-dev.0", ""))).as("against " + release).isEmpty();
+      List<String> breaks = AcceptedBreaks.none().notAccepted(changes, now.version()).stream()
+          .map(change -> "%s %s: %s -> %s".formatted(change.rule().id(), change.place(), change.before(), change.after()).strip()).toList();
+      assertThat(IntendedBreaks.read().failures("contract", release.getFileName().toString(), breaks)).as("against " + release).isEmpty();
     }
   }
 

@@ -1,0 +1,44 @@
+# The only differences from a release that the compatibility gate accepts; compat-tests/README.md describes the gate. Each break is one entry:
+#
+#   reason      what users gain
+#   changelog   the break's line in CHANGELOG.md, with its upgrade step
+#   findings    for each check that notices the break, the lines that it reports; * matches any text
+#
+# The checks are contract, proto, matrix, replay, java, kotlin, python, typescript, go and rust. A line that matches no finding fails the gate.
+
+- reason: Each operation has one signature, which new parameters do not change.
+  changelog: >-
+    Java: the positional `list…` overloads and `dev.agwp.sdk.internal.*Api`. Call `AgwpClient`, with a builder from `Queries` for a list.
+  findings:
+    java:
+      - 'dev.agwp.sdk.AgwpClient.list*(*) METHOD_REMOVED'
+      - 'dev.agwp.sdk.internal.*Api CLASS_REMOVED'
+
+- reason: Programs depend on two libraries fewer, and the one remaining client retries and checks its requests.
+  changelog: >-
+    Kotlin: the blocking client `Agwp`, and with it Retrofit and OkHttp. Call `AgwpClient`, inside `runBlocking` if you use no coroutines.
+  findings:
+    kotlin:
+      - 'dev.agwp.kotlin.Agwp CLASS_REMOVED'
+
+- reason: Kotlin source code never called them, and every new field needed more of them.
+  changelog: >-
+    Kotlin: the overloads and constructors for programs compiled with an earlier release. Recompile; in Java, pass `null` for each added field.
+  findings:
+    kotlin:
+      - 'new dev.agwp.kotlin.models.* CONSTRUCTOR_REMOVED'
+
+- reason: No page showed these leftovers of the stock generator.
+  changelog: >-
+    Python: `to_str` of messages and `from_json` of enums. Use `pprint.pformat(message.model_dump())` and `JobOutcome(json.loads(text))`.
+  findings:
+    python:
+      - '*.to_str OBJECT_REMOVED'
+      - '*.from_json OBJECT_REMOVED'
+
+- reason: No page showed this alias.
+  changelog: >-
+    TypeScript: the type `RepoQuery`. Use `ListLeasesQuery`.
+  findings:
+    typescript:
+      - '@agwp/sdk*: export RepoQuery'

@@ -1,5 +1,0 @@
-
-code ☃
-detail ☃
-	field ☃message ☃
-	field ☃message ☃

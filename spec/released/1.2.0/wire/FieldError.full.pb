@@ -1,2 +1,0 @@
-
-	field ☃message ☃

@@ -1,2 +1,0 @@
-
-application/vnd.in-toto+json+{"_type":"https://in-toto.io/Statement/v1"}

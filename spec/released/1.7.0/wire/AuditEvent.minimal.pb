@@ -1,1 +1,0 @@
-ÿÿÿÿÿÿÿÿ’+{"_type":"https://in-toto.io/Statement/v1"}šleaf_hash â˜ƒ¢chain_hash â˜ƒ

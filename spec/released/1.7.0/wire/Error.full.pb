@@ -1,6 +1,0 @@
-
-code ☃
-detail ☃
-	field ☃message ☃
-	field ☃message ☃"
-reason ☃

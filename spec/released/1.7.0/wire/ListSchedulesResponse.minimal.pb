@@ -1,4 +1,0 @@
-
-8
-schedule ☃cron ☃time_zone ☃"
-	a-Z.0_9:x(0

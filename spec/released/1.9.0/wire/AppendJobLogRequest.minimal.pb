@@ -1,2 +1,0 @@
-
-	a-Z.0_9:x€€€€€€€"+{"_type":"https://in-toto.io/Statement/v1"}

@@ -1,11 +1,0 @@
-
-þ
-schedule â˜ƒcron â˜ƒtime_zone â˜ƒ"˜
-	a-Z.0_9:x4{"text":"Ã¼nÃ¯ â˜ƒ","number":1.5,"deep":[true,null]}€€€€øÿÿÿÿ ÿÿÿÿ*unique_key â˜ƒ2Gsha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08:concurrency_key â˜ƒB
-labels â˜ƒB
-labels â˜ƒHÿÿÿÿPÿÿÿÿZnon_retryable_reasons â˜ƒ`ÿÿÿÿhÿÿÿÿrsubject â˜ƒ(0: µºØÀ©Ó:: µºØÀ©Ó:B µºØÀ©Ó:Jlast_job_id â˜ƒ
-þ
-schedule â˜ƒcron â˜ƒtime_zone â˜ƒ"˜
-	a-Z.0_9:x4{"text":"Ã¼nÃ¯ â˜ƒ","number":1.5,"deep":[true,null]}€€€€øÿÿÿÿ ÿÿÿÿ*unique_key â˜ƒ2Gsha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08:concurrency_key â˜ƒB
-labels â˜ƒB
-labels â˜ƒHÿÿÿÿPÿÿÿÿZnon_retryable_reasons â˜ƒ`ÿÿÿÿhÿÿÿÿrsubject â˜ƒ(0: µºØÀ©Ó:: µºØÀ©Ó:B µºØÀ©Ó:Jlast_job_id â˜ƒnext_page_token â˜ƒ
