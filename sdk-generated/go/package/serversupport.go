@@ -80,7 +80,7 @@ func isSuspect(op operation, response *answer) bool {
 // probe asks the server for its version, without retries, and records a conclusive result.
 func (t *transport) probe(ctx context.Context) (version string, tooOld bool) {
 	root, err := t.once(ctx, operation{method: http.MethodGet}, "/", nil, "application/json")
-	if err != nil || root.status >= 500 {
+	if err != nil || root.status == http.StatusTooManyRequests || root.status >= 500 {
 		return "", false
 	}
 	version, tooOld = versionOf(root)

@@ -104,6 +104,7 @@ func TestOnlyAConclusiveProbeIsRemembered(t *testing.T) {
 		want string
 	}{
 		"page of a proxy": {answers(404, "Not Found"), "/v1/jobs / /v1/jobs"},
+		"rate limit":      {answers(429, ""), "/v1/jobs / /v1/jobs /"},
 		"server error":    {answers(503, ""), "/v1/jobs / /v1/jobs /"},
 	} {
 		s, client := aVersion1Server(t, each.root, answers(201, minimalJob))

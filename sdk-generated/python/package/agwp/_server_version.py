@@ -71,7 +71,7 @@ class ServerVersionCheck:
     def _old_version(self, probe: Probe) -> str | None:
         """Returns the server's version if it is too old, and None if it is supported or unknown."""
         response = None if self._supported else probe()
-        if response is None or response.status >= 500:
+        if response is None or response.status == 429 or response.status >= 500:
             return None
         version = _old_version_in(response)
         if version is None:

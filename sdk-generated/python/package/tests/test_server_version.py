@@ -92,7 +92,7 @@ class ServerVersionTest(unittest.TestCase):
                 self.assertEqual(["/v1/jobs", "/", "/v1/jobs"], paths(stub))
 
     def test_a_failed_probe_keeps_the_result_and_is_not_remembered(self) -> None:
-        for response in (LOST, problem(503, "unavailable")):
+        for response in (LOST, problem(429, "resource_exhausted"), problem(503, "unavailable")):
             with self.subTest(response), Stub(OLD_JOB, response, OLD_JOB, root("1.9.0")) as stub, agwp.Client(stub.url) as client:
                 self.assertEqual("j1", client.enqueue_job(queue="q").job_id)
                 self.too_old(lambda: client.enqueue_job(queue="q"))

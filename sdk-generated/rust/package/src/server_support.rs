@@ -42,7 +42,7 @@ impl ServerSupport {
 
     /// Records the response to `GET /`, and returns the server's version if the server is too old.
     pub(crate) fn record_probe(&self, root: &Response<Bytes>) -> Option<String> {
-        if root.status().as_u16() >= 500 {
+        if matches!(root.status().as_u16(), 429 | 500..) {
             return None;
         }
         let old_version = old_version(root);

@@ -47,7 +47,7 @@ export class ServerVersionCheck {
   /** Returns the server's version if it is too old, and undefined if it is supported or unknown. */
   async #oldVersion(probe: Probe): Promise<string | undefined> {
     const reply = this.#supported ? undefined : await probe();
-    if (reply === undefined || reply.status >= 500) {
+    if (reply === undefined || reply.status === 429 || reply.status >= 500) {
       return undefined;
     }
     const version = oldVersionIn(reply);

@@ -117,7 +117,7 @@ test('a_supported_server_is_probed_once', async (t) => {
 });
 
 test('a_failed_probe_keeps_the_result_and_is_not_remembered', async (t) => {
-  for (const response of ['lost' as const, problem(503, 'unavailable')]) {
+  for (const response of ['lost' as const, problem(429, 'resource_exhausted'), problem(503, 'unavailable')]) {
     const { client, paths } = await scripted(t, OLD_JOB, response, OLD_JOB, root('1.9.0'));
 
     assert.equal((await client.enqueueJob(ENQUEUE)).jobId, 'j1');

@@ -78,15 +78,16 @@ async fn missing_operation_of_an_old_server_is_not_a_lost_claim() {
 
 #[tokio::test]
 async fn only_a_conclusive_probe_is_remembered() {
-    let proxy =
-        Proxy::with(&[JOB_OF_VERSION_1, Fault::Answer("503 Unavailable"), JOB_OF_VERSION_1, Fault::Answer("404 Not Found"), JOB_OF_VERSION_1]);
-    let client = proxy.client();
+    for failure in ["429 Too Many Requests", "503 Unavailable"] {
+        let proxy = Proxy::with(&[JOB_OF_VERSION_1, Fault::Answer(failure), JOB_OF_VERSION_1, Fault::Answer("404 Not Found"), JOB_OF_VERSION_1]);
+        let client = proxy.client();
 
-    for _ in 0..3 {
-        enqueue(&client).await.unwrap();
+        for _ in 0..3 {
+            enqueue(&client).await.unwrap();
+        }
+
+        assert_eq!(paths(&proxy), "/v1/jobs / /v1/jobs / /v1/jobs");
     }
-
-    assert_eq!(paths(&proxy), "/v1/jobs / /v1/jobs / /v1/jobs");
 }
 
 #[tokio::test]

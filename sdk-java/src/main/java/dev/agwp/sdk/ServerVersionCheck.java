@@ -33,7 +33,8 @@ final class ServerVersionCheck {
   private static final int SERVER_ERROR = 500;
   private static final int NOT_IMPLEMENTED = 501;
   /** These statuses, like 5xx, mean the same on every server. */
-  private static final Set<Integer> VERSION_INDEPENDENT_STATUSES = Set.of(401, 403, 429);
+  private static final int TOO_MANY_REQUESTS = 429;
+  private static final Set<Integer> VERSION_INDEPENDENT_STATUSES = Set.of(401, 403, TOO_MANY_REQUESTS);
 
   /** Once true, it stays true for the life of the client. */
   private volatile boolean supported;
@@ -69,7 +70,7 @@ final class ServerVersionCheck {
   /** Probes the server, and returns its version if that is too old. A probe that fails is not remembered. */
   private Optional<String> unsupportedVersion(Probe probe) {
     HttpResponse<byte[]> response = probe.get().orElse(null);
-    if (response == null || response.statusCode() >= SERVER_ERROR) {
+    if (response == null || response.statusCode() == TOO_MANY_REQUESTS || response.statusCode() >= SERVER_ERROR) {
       return Optional.empty();
     }
     Optional<String> version = unsupportedVersionIn(response);

@@ -128,9 +128,10 @@ final class ServerVersionCheckTest {
     assertThat(enqueue().getJobId()).isEqualTo("j");
   }
 
-  @Test
-  void failed_probe_returns_the_original_result_and_is_not_remembered() {
-    root = new Answer(503, "{}");
+  @ParameterizedTest
+  @ValueSource(ints = {429, 503})
+  void failed_probe_returns_the_original_result_and_is_not_remembered(int status) {
+    root = new Answer(status, "{}");
     assertThat(enqueue().getJobId()).isEqualTo("j");
 
     root = version("1.9.0");
