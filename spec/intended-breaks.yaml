@@ -11,7 +11,11 @@
     Java: the positional `list…` overloads and `dev.agwp.sdk.internal.*Api`. Call `AgwpClient`, with a builder from `Queries` for a list.
   findings:
     java:
-      - 'dev.agwp.sdk.AgwpClient.list*(*) METHOD_REMOVED'
+      - 'dev.agwp.sdk.AgwpClient.listAuditEvents(Long, Integer) METHOD_REMOVED'
+      - 'dev.agwp.sdk.AgwpClient.listIntegrations(String, Integer, String) METHOD_REMOVED'
+      - 'dev.agwp.sdk.AgwpClient.listJobs(String, String, Integer, String) METHOD_REMOVED'
+      - 'dev.agwp.sdk.AgwpClient.listLeases(String, Integer, String) METHOD_REMOVED'
+      - 'dev.agwp.sdk.AgwpClient.listQueues(Integer, String) METHOD_REMOVED'
       - 'dev.agwp.sdk.internal.*Api CLASS_REMOVED'
 
 - reason: Programs depend on two libraries fewer, and the one remaining client retries and checks its requests.
@@ -20,13 +24,13 @@
   findings:
     kotlin:
       - 'dev.agwp.kotlin.Agwp CLASS_REMOVED'
-
-- reason: Kotlin source code never called them, and every new field needed more of them.
-  changelog: >-
-    Kotlin: the overloads and constructors for programs compiled with an earlier release. Recompile; in Java, pass `null` for each added field.
-  findings:
-    kotlin:
-      - 'new dev.agwp.kotlin.models.* CONSTRUCTOR_REMOVED'
+      - 'dev.agwp.kotlin.Agwp$Companion CLASS_REMOVED'
+      - 'dev.agwp.kotlin.AgwpKt CLASS_REMOVED'
+      - 'dev.agwp.kotlin.Tags CLASS_REMOVED'
+      - 'dev.agwp.kotlin.apis.* CLASS_REMOVED'
+      - 'dev.agwp.kotlin.auth.* CLASS_REMOVED'
+      - 'dev.agwp.kotlin.infrastructure.ApiClient* CLASS_REMOVED'
+      - 'dev.agwp.kotlin.infrastructure.CollectionFormats* CLASS_REMOVED'
 
 - reason: No page showed these leftovers of the stock generator.
   changelog: >-

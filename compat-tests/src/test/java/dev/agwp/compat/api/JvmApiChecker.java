@@ -8,11 +8,13 @@ import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.model.AccessModifier;
 import japicmp.model.JApiBehavior;
+import japicmp.model.JApiChangeStatus;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiParameter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -22,8 +24,8 @@ import java.util.stream.Stream;
 final class JvmApiChecker implements ApiChecker {
   /** The packages of users. The commands in {@code worker} are not a library, and {@code internal.stock} is not promised. */
   private static final Pattern PUBLIC_API = Pattern.compile("dev\\.agwp\\.(attestation|kotlin|sdk)\\.(?!worker\\.|internal\\.stock\\.).*");
-  /** Not promised (spec/compatibility.md): {@code copy} of a Kotlin message, which gains a parameter with each field. */
-  private static final Pattern NOT_PROMISED = Pattern.compile("dev\\.agwp\\.kotlin\\.models\\.\\w+\\.copy\\(.* METHOD_REMOVED");
+  /** Classes that the Kotlin compiler generates, and findings that japicmp also reports for the superclass. */
+  private static final Pattern IGNORED = Pattern.compile(".*\\$\\$inlined\\$.*|.*Client METHOD_REMOVED_IN_SUPERCLASS");
 
   private final String language;
 
@@ -52,7 +54,7 @@ final class JvmApiChecker implements ApiChecker {
     if (compared.isEmpty()) {
       throw new IllegalStateException("the " + language + " SDK of " + release.version() + " has no public class");
     }
-    return compared.stream().flatMap(type -> breakingChanges(type).stream()).filter(NOT_PROMISED.asMatchPredicate().negate()).toList();
+    return compared.stream().flatMap(type -> breakingChanges(type).stream()).filter(IGNORED.asMatchPredicate().negate()).toList();
   }
 
   private List<JApiCmpArchive> jars(Path root, String version) {
@@ -72,7 +74,7 @@ final class JvmApiChecker implements ApiChecker {
     return behavior.getAccessModifier().getOldModifier().filter(access -> access.getLevel() < AccessModifier.PROTECTED.getLevel()).isPresent();
   }
 
-  private static List<String> breakingChanges(JApiClass type) {
+  private List<String> breakingChanges(JApiClass type) {
     String name = type.getFullyQualifiedName();
     List<String> changes = new ArrayList<>(describe(name, type));
     if (type.getNewClass().isEmpty()) {
@@ -83,14 +85,31 @@ final class JvmApiChecker implements ApiChecker {
     type.getFields().forEach(field -> changes.addAll(describe(name + "." + field.getName(), field)));
     // Kotlin's synthetic constructor for default arguments changes with each new field, and no source code can name it.
     type.getConstructors().stream().filter(constructor -> !parameters(constructor).endsWith("DefaultConstructorMarker)"))
+        .filter(constructor -> !wasHidden(constructor) && !hasGainedParameters(constructor, type.getConstructors()))
         .forEach(constructor -> changes.addAll(describe("new " + name + parameters(constructor), constructor)));
-    type.getMethods().stream().filter(method -> !wasHidden(method)).forEach(method -> {
+    type.getMethods().stream().filter(method -> !wasHidden(method) && !hasGainedParameters(method, type.getMethods())).forEach(method -> {
       String signature = name + "." + method.getName() + parameters(method);
       changes.addAll(describe(signature, method));
       changes.addAll(describe(signature + " result", method.getReturnType()));
       method.getParameters().forEach(parameter -> changes.addAll(describe(signature + " parameter", parameter)));
     });
     return changes;
+  }
+
+  /**
+   * Whether a removed Kotlin signature is the start of a current one. A new field or parameter has a default, so source code still compiles; the
+   * contract check rejects one that is required.
+   */
+  private boolean hasGainedParameters(JApiBehavior old, List<? extends JApiBehavior> members) {
+    return language.equals("kotlin") && old.getChangeStatus() == JApiChangeStatus.REMOVED
+        && members.stream().filter(member -> member.getChangeStatus() != JApiChangeStatus.REMOVED && member.getName().equals(old.getName()))
+            .anyMatch(member -> declaredParameters(member).size() > declaredParameters(old).size()
+                && Collections.indexOfSubList(declaredParameters(member), declaredParameters(old)) == 0);
+  }
+
+  /** The parameter types, without the one that the compiler adds to a suspending function. */
+  private static List<String> declaredParameters(JApiBehavior behavior) {
+    return behavior.getParameters().stream().map(JApiParameter::getType).filter(type -> !type.equals("kotlin.coroutines.Continuation")).toList();
   }
 
   private static List<String> describe(String name, JApiCompatibility element) {

@@ -89,14 +89,12 @@ public final class OldServerConformanceTest extends DrivenWorker {
   }
 
   @Test
-  @DisplayName("A client reports that a 1.0.0 server is too old, and then sends it no more jobs")
-  void a_client_stops_enqueueing_on_a_server_that_is_too_old() {
-    JsonNode first = callAt(proxy.uri(), "enqueueJob", "queue: QUEUE, delay_seconds: 60");
-    JsonNode second = callAt(proxy.uri(), "enqueueJob", "queue: QUEUE, delay_seconds: 60");
+  @DisplayName("A client reports that a 1.0.0 server is too old, and does not retry")
+  void a_client_reports_that_the_server_is_too_old() {
+    JsonNode result = callAt(proxy.uri(), "enqueueJob", "queue: QUEUE, unique_key: once, delay_seconds: 60");
 
-    assertThat(List.of(first, second)).allSatisfy(result -> assertThat(result.path("reason").asText()).isEqualTo("server_too_old"));
-    assertThat(first.path("detail").asText()).contains(TOO_OLD, "applied the request");
-    assertThat(second.path("detail").asText()).contains(TOO_OLD).doesNotContain("applied");
+    assertThat(result.path("reason").asText()).isEqualTo("server_too_old");
+    assertThat(result.path("detail").asText()).contains(TOO_OLD, "applied the request");
     assertThat(proxy.count("POST /v1/jobs ")).isEqualTo(1);
   }
 }

@@ -15,7 +15,8 @@ final class MatrixPage {
       # Compatibility matrix
 
       This page shows which clients work with which servers. The [changelog](../../spec/CHANGELOG.md) names the newest release. The
-      [compatibility gate](../README.md#the-matrix) generates the page, and fails if the page is out of date.
+      [compatibility gate](../README.md#the-matrix) generates the page, and fails if the page is out of date. The results hold apart from
+      the [intended breaks](../../spec/intended-breaks.yaml).
 
       ## Clients
 
@@ -56,15 +57,13 @@ final class MatrixPage {
         tokens.get(Token.STALE));
   }
 
+  /** The wording does not depend on what main has added since the newest release, because a release would then outdate the page. */
   private static String operations(Cell cell) {
     Scenario.Result result = cell.operations();
-    if (!result.wrong().isEmpty()) {
-      return "Some differ; see the [intended breaks](../../spec/intended-breaks.yaml)";
-    }
     if (cell.server().equals(Releases.FIRST)) {
       return "Claim, heartbeat, complete and fail work" + (result.tooOld() > 0 ? "; other calls report that the server is too old" : "");
     }
-    return result.notServed() == 0 ? "All work" : "All that the server has work";
+    return "All that both sides have work";
   }
 
   private static <T> String rows(List<T> cells, Function<T, List<String>> results, Function<T, String> name) {
