@@ -4,8 +4,8 @@ import json
 import re
 from urllib.parse import parse_qs, urlsplit
 
-# positive_data_acceptance wants all taken that fits the schema, but a schema cannot say every rule, and that of a released operation may not be
-# tightened (ADR-0025). Each row is a refusal of the server, and the words with which the contract announces it.
+# positive_data_acceptance wants all taken that fits the schema, but a schema cannot say every rule.
+# Each row is a refusal of the server, and the words with which the contract announces it.
 RULES_IN_WORDS = [
     (r"must not contain U\+0000|must not contain the character U\+0000", "Strings and object keys must not contain U+0000"),
     (r"must be nested at most", "nested at most 64 levels deep"),
@@ -50,7 +50,7 @@ RULES_IN_WORDS = [
 ]
 
 # negative_data_rejection wants all refused that does not fit the schema. The contract allows the first of these in words. The second, bytes as a
-# list of numbers, it does not; but releases have taken it, and a minor release tightens nothing (ADR-0025).
+# list of numbers, it does not; but the server accepts it.
 TOKEN_AS_TEXT = "A decimal string is also accepted"
 TAKEN = re.compile(rb'"fencing_tokens?": (\[[^\]]*)?"\d+"|"(body|data)": \[')
 # Releases have also taken a number in a query that is empty, as one that is left out; and 1.0, which later drafts of JSON Schema call an integer too.
