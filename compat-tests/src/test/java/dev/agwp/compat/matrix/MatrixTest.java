@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -69,7 +70,10 @@ final class MatrixTest {
     Releases.all().parallelStream().forEach(release -> start(release, directory));
     List<Cell> cells = clients().parallelStream().flatMap(client -> serversFor(client.release()).map(server -> cell(client, server)))
         .sorted(Comparator.comparing((Cell cell) -> age(cell.client().release())).thenComparing(cell -> age(cell.server()))).toList();
-    List<WorkerCell> workers = Driver.languages().parallelStream().flatMap(this::workers)
+    // A thread for each language, because the workers mostly wait for heartbeats.
+    List<CompletableFuture<Stream<WorkerCell>>> running = Driver.languages().stream()
+        .map(language -> CompletableFuture.supplyAsync(() -> workers(language), task -> new Thread(task).start())).toList();
+    List<WorkerCell> workers = running.stream().flatMap(CompletableFuture::join)
         .sorted(Comparator.comparing((WorkerCell cell) -> age(cell.release())).thenComparing(WorkerCell::requiresFencing)
             .thenComparing(cell -> age(cell.server())))
         .toList();
@@ -186,7 +190,8 @@ final class MatrixTest {
     String jobId = server.post("/v1/jobs", JsonNodeFactory.instance.objectNode().put("queue", queue)).get("job_id").asText();
     String path = "/v1/jobs/" + jobId;
     driver.send(Driver.start(server.server(), Stage.WORKER, queue, 9).put("require_fencing", requiresFencing));
-    JsonNode first = driver.awaitAny("claimed or ended", event -> Set.of("claimed", "ended").contains(event.get("event").asText()));
+    // The driver's previous worker may end after the reset, but without an error.
+    JsonNode first = driver.awaitAny("a claim or an error", event -> event.get("event").asText().equals("claimed") || event.has("error"));
     boolean hasClaimed = first.get("event").asText().equals("claimed");
     if (hasClaimed) {
       driver.send(Driver.order("progress").put("job_id", jobId).put("percent", 50).put("message", "half"));
