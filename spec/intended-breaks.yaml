@@ -8,7 +8,7 @@
 
 - reason: Each operation has one signature, which new parameters do not change.
   changelog: >-
-    Java: the positional `list…` overloads and `dev.agwp.sdk.internal.*Api`. Call `AgwpClient`, with a builder from `Queries` for a list.
+    Java: removed the positional `list…` overloads and `dev.agwp.sdk.internal.*Api`. Call `AgwpClient`, with a builder from `Queries` for a list.
   findings:
     java:
       - 'dev.agwp.sdk.AgwpClient.listAuditEvents(Long, Integer) METHOD_REMOVED'
@@ -20,7 +20,7 @@
 
 - reason: Programs depend on two libraries fewer, and the one remaining client retries and checks its requests.
   changelog: >-
-    Kotlin: the blocking client `Agwp`, and with it Retrofit and OkHttp. Call `AgwpClient`, inside `runBlocking` if you use no coroutines.
+    Kotlin: removed the blocking client `Agwp`, and with it Retrofit and OkHttp. Call `AgwpClient`, inside `runBlocking` if you use no coroutines.
   findings:
     kotlin:
       - 'dev.agwp.kotlin.Agwp CLASS_REMOVED'
@@ -34,7 +34,7 @@
 
 - reason: No page showed these leftovers of the stock generator.
   changelog: >-
-    Python: `to_str` of messages and `from_json` of enums. Use `pprint.pformat(message.model_dump())` and `JobOutcome(json.loads(text))`.
+    Python: removed `to_str` of messages and `from_json` of enums. Use `pprint.pformat(message.model_dump())` and `JobOutcome(json.loads(text))`.
   findings:
     python:
       - '*.to_str OBJECT_REMOVED'
@@ -42,7 +42,7 @@
 
 - reason: No page showed this alias.
   changelog: >-
-    TypeScript: the type `RepoQuery`. Use `ListLeasesQuery`.
+    TypeScript: removed the type `RepoQuery`. Use `ListLeasesQuery`.
   findings:
     typescript:
       - '@agwp/sdk*: export RepoQuery'
