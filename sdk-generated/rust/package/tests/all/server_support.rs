@@ -79,7 +79,8 @@ async fn missing_operation_of_an_old_server_is_not_a_lost_claim() {
 #[tokio::test]
 async fn only_a_conclusive_probe_is_remembered() {
     for failure in ["429 Too Many Requests", "503 Unavailable"] {
-        let proxy = Proxy::with(&[JOB_OF_VERSION_1, Fault::Answer(failure), JOB_OF_VERSION_1, Fault::Answer("404 Not Found"), JOB_OF_VERSION_1]);
+        let faults = vec![JOB_OF_VERSION_1, Fault::Answer(failure), JOB_OF_VERSION_1, Fault::Answer("404 Not Found"), JOB_OF_VERSION_1];
+        let proxy = Proxy::with(faults.leak());
         let client = proxy.client();
 
         for _ in 0..3 {
