@@ -200,7 +200,7 @@ final class MainTest {
     try (Running server = agwp.start("serve", "--port", "0", "--connections-per-address-max", "1");
         Socket first = new Socket("127.0.0.1", server.address().getPort())) {
       first.setSoTimeout(20_000);
-      first.getOutputStream().write("GET /healthz HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+      first.getOutputStream().write("GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
       // Served, so it is this one that was counted first: of two that come at once the server may take either.
       assertThat(first.getInputStream().read()).isEqualTo('H');
       try (Socket second = new Socket("127.0.0.1", server.address().getPort())) {

@@ -8,6 +8,7 @@ import dev.agwp.server.caller.Caller;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.OpenToEveryone;
 import dev.agwp.server.caller.Scope;
+import dev.agwp.server.http.RequestSource;
 import dev.agwp.server.http.TraceContext;
 import dev.agwp.server.http.message.RequestId;
 import dev.agwp.server.problem.ApiException;
@@ -86,6 +87,7 @@ public final class Authentication implements ContainerRequestFilter {
     Caller certified = certified(context);
     Caller caller = callerFrom(context, credentials, certified);
     if (caller == Caller.LOCAL) {
+      requireLocalRequest(request);
       anonymousCalls.computeIfAbsent(name, this::anonymousCalls).increment();
     }
     calls.count(caller.principal(), name);
@@ -97,15 +99,29 @@ public final class Authentication implements ContainerRequestFilter {
 
   /** A credential for some queues only is not enough: these resources tell of all. */
   private void checkOtherResource(ContainerRequestContext request) {
-    if (!options.exposed()) {
+    if (!options.exposed() && RequestSource.whyNotLocal(request).isEmpty()) {
       return;
     }
     RequestContext context = RequestContext.of(request);
     Caller caller = callerFrom(context, credentials(request), certified(context));
+    if (caller == Caller.LOCAL) {
+      requireLocalRequest(request);
+    }
     checkScopes(caller, OF_OTHER_RESOURCES);
     if (!caller.queues().areAll()) {
       throw new ApiException(PERMISSION_DENIED, "this credential is for " + caller.queues() + " only, but this endpoint covers all queues");
     }
+  }
+
+  /** A server without credentials trusts its own machine, but not whoever reaches it through a proxy or a browser. */
+  private void requireLocalRequest(ContainerRequestContext request) {
+    if (options.allowAnonymous()) {
+      return;
+    }
+    RequestSource.whyNotLocal(request).ifPresent(reason -> {
+      throw new ApiException(PERMISSION_DENIED, "this server has no credentials and serves only local requests, but " + reason
+          + "; create a token with `agwp-server token create`, or start the server with --allow-anonymous");
+    });
   }
 
   private void countRequest(String principal) {

@@ -186,7 +186,7 @@ final class JwtTest {
       Api api = serve(database, TestIssuer.trusted(jwks));
       List<String> before = database.everything();
 
-      String answer = new RawHttp(api.base()).send("POST /v1/jobs HTTP/1.1\r\nHost: agwp\r\nContent-Type: application/json\r\n"
+      String answer = new RawHttp(api.base()).send("POST /v1/jobs HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
           + "Content-Length: 14\r\nAuthorization: Bearer " + "a".repeat(1024 * 1024) + "\r\n\r\n{\"queue\": \"q\"}");
 
       assertThat(answer).startsWith("HTTP/1.1 400").contains("application/problem+json").contains("must be at most 16384 bytes");

@@ -106,9 +106,9 @@ public final class ErrorLeakTest {
   @Test
   void a_header_too_large_or_malformed_does_not_bring_a_page() {
     for (String request : new String[] {
-        "GET /v1/jobs HTTP/1.1\r\nHost: a\r\nX: " + "a".repeat(40_000) + "\r\n\r\n",
+        "GET /v1/jobs HTTP/1.1\r\nHost: localhost\r\nX: " + "a".repeat(40_000) + "\r\n\r\n",
         "GET /v1/jobs HTTP/1.1\r\nX: no host\r\nConnection: close\r\n\r\n",
-        "GET /v1/jobs HTTP/9.9\r\nHost: a\r\n\r\n",
+        "GET /v1/jobs HTTP/9.9\r\nHost: localhost\r\n\r\n",
         "\u0016\u0003\u0001 not http\r\n\r\n"}) {
       assertNoLeak(raw.send(request));
     }

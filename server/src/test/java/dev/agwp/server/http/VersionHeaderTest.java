@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class VersionHeaderTest {
   @Test
   void every_layer_sends_the_version() throws IOException {
-    String end = "Host: a\r\nConnection: close\r\n\r\n";
+    String end = "Host: localhost\r\nConnection: close\r\n\r\n";
     Map<String, Integer> statuses = Map.of(
         "GET /v1/queues HTTP/1.1\r\n" + end, 200,
         "GET /healthz HTTP/1.1\r\n" + end, 200,

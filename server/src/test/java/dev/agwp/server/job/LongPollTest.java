@@ -312,7 +312,7 @@ final class LongPollTest {
   }
 
   private static void send(Socket socket, String claim) throws IOException {
-    socket.getOutputStream().write(("POST /v1/jobs/claim HTTP/1.1\r\nHost: agwp\r\nContent-Type: application/json\r\n"
+    socket.getOutputStream().write(("POST /v1/jobs/claim HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
         + "Content-Length: " + claim.length() + "\r\n\r\n" + claim).getBytes(StandardCharsets.US_ASCII));
   }
 

@@ -373,7 +373,7 @@ final class LeaseWaitTest {
   static Socket waitOnSocket(Leases leases, List<String> paths) throws IOException {
     String body = leases.acquireRequest("gone", paths, WAIT);
     Socket socket = new Socket(leases.api().base().getHost(), leases.api().base().getPort());
-    socket.getOutputStream().write(("POST /v1/leases HTTP/1.1\r\nHost: agwp\r\nContent-Type: application/json\r\n"
+    socket.getOutputStream().write(("POST /v1/leases HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
         + "Content-Length: " + body.length() + "\r\n\r\n" + body).getBytes(StandardCharsets.US_ASCII));
     return socket;
   }

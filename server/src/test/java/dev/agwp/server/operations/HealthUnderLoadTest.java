@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class HealthUnderLoadTest {
   private static final int CLAIMS = 3_500;
   private static final String CLAIM = "{\"queues\": [\"q\"], \"worker\": \"w\", \"wait_seconds\": 60}";
-  private static final byte[] REQUEST = ("POST /v1/jobs/claim HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: "
+  private static final byte[] REQUEST = ("POST /v1/jobs/claim HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: "
       + CLAIM.length() + "\r\n\r\n" + CLAIM).getBytes(StandardCharsets.US_ASCII);
 
   private final List<Socket> workers = new CopyOnWriteArrayList<>();

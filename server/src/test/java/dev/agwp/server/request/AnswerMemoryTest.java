@@ -88,7 +88,7 @@ final class AnswerMemoryTest {
     Socket socket = new Socket();
     socket.setReceiveBufferSize(4_096);
     socket.connect(new InetSocketAddress(api.base().getHost(), api.base().getPort()));
-    socket.getOutputStream().write("GET /v1/jobs HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+    socket.getOutputStream().write("GET /v1/jobs HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
     String head = new String(socket.getInputStream().readNBytes(1_024), StandardCharsets.US_ASCII);
     if (Long.parseLong(head.split("Content-Length: ")[1].split("\r\n")[0]) > (long) LARGE_MAX * LARGE.length()) {
       return socket;

@@ -81,9 +81,9 @@ final class HangingDiskTest {
     try (Socket socket = new Socket(api.base().getHost(), api.base().getPort())) {
       socket.setSoTimeout((int) AT_THE_LATEST.toMillis());
       try (HangingDisk disk = HangingDisk.under(api, "hangs")) {
-        String request = "POST /v1/jobs HTTP/1.1\r\nHost: h\r\nExpect: 100-continue\r\nContent-Type: application/json\r\nContent-Length: "
+        String request = "POST /v1/jobs HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\nContent-Type: application/json\r\nContent-Length: "
             + JOB.length() + "\r\n\r\n" + JOB;
-        socket.getOutputStream().write(("GET /healthz HTTP/1.1\r\nHost: h\r\n\r\n" + request + request).getBytes(StandardCharsets.US_ASCII));
+        socket.getOutputStream().write(("GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n" + request + request).getBytes(StandardCharsets.US_ASCII));
         disk.hangs().join();
         StringBuilder read = new StringBuilder();
         while (read.indexOf("HTTP/1.1 503") < 0) {

@@ -58,7 +58,7 @@ public final class RawHttp {
 
   /** A request with this first line, more header lines each ended by CRLF, and a body. */
   public String send(String firstLine, String headers, byte[] body) {
-    byte[] head = (firstLine + "\r\nHost: agwp\r\nConnection: close\r\n" + headers + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
+    byte[] head = (firstLine + "\r\nHost: localhost\r\nConnection: close\r\n" + headers + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
     byte[] request = new byte[head.length + body.length];
     System.arraycopy(head, 0, request, 0, head.length);
     System.arraycopy(body, 0, request, head.length, body.length);

@@ -22,7 +22,7 @@ import org.glassfish.grizzly.http.util.HttpStatus;
  * is too large or of a call too many: a page must be able to read those too.
  */
 public final class AllowedOrigins {
-  /** No answer says anything of origins, and no request is refused for its own. */
+  /** Allows only the server's own origin, and sends no CORS headers. */
   public static final AllowedOrigins NONE = new AllowedOrigins(Set.of());
 
   private static final Pattern ORIGIN = Pattern.compile("https?://(?:[\\w-]+(?:\\.[\\w-]+)*|\\[[0-9a-f:]+])(?::([1-9]\\d{0,4}))?");
@@ -82,21 +82,27 @@ public final class AllowedOrigins {
   }
 
   /**
-   * A browser sends some POSTs of any page without asking, and only keeps the answer from it. So what is no read is refused here, on
-   * whatever path: there are more ways to write that of an operation than with {@code /v1/} at its start.
+   * Rejects a request from a foreign origin. A browser sends some POSTs of any page without a preflight, so changes are rejected on every path:
+   * an operation's path can be written without {@code /v1/} at its start. Reads outside the API pass, because a browser also sends an origin
+   * for the dashboard's scripts.
    *
    * @return null where the request may go on
    */
   ApiException refusal(Request request) {
     boolean reads = request.getMethod() == Method.GET || request.getMethod() == Method.HEAD;
-    if (origins.isEmpty() || reads || isListed(request) || !isOfAnotherOrigin(request)) {
+    if ((reads && !isOfApi(request)) || isListed(request) || !isOfAnotherOrigin(request)) {
       return null;
     }
-    return new ApiException(PERMISSION_DENIED, "this origin is not allowed (CORS); the operator can allow it with --allow-origin");
+    return new ApiException(PERMISSION_DENIED,
+        "this origin is not allowed (CORS); the operator can allow it with --allow-origin. For the dashboard, a proxy must preserve Host");
   }
 
   private boolean applyTo(Request request) {
-    return !origins.isEmpty() && request.getRequest().getRequestURIRef().getOriginalRequestURIBC().toString().startsWith(API);
+    return !origins.isEmpty() && isOfApi(request);
+  }
+
+  private static boolean isOfApi(Request request) {
+    return request.getRequest().getRequestURIRef().getOriginalRequestURIBC().toString().startsWith(API);
   }
 
   private boolean isListed(Request request) {

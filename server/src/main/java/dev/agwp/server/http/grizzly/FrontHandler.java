@@ -8,6 +8,7 @@ import static dev.agwp.server.problem.ErrorCode.UNSUPPORTED_MEDIA_TYPE;
 
 import dev.agwp.server.http.Call;
 import dev.agwp.server.http.ProblemMapper;
+import dev.agwp.server.http.RequestSource;
 import dev.agwp.server.http.ServedPaths;
 import dev.agwp.server.http.message.Format;
 import dev.agwp.server.http.message.Negotiation;
@@ -50,9 +51,10 @@ final class FrontHandler extends HttpHandler {
   private final ServedPaths paths;
   private final MemoryBudget budget;
   private final AllowedOrigins origins;
+  private final String listenHost;
 
   FrontHandler(HttpHandler jersey, Problems problems, ServedPaths paths, MemoryBudget budget,
-      AllowedOrigins origins, Admission admission, Deadlines deadlines) {
+      AllowedOrigins origins, String listenHost, Admission admission, Deadlines deadlines) {
     super("agwp");
     this.admission = admission;
     this.deadlines = deadlines;
@@ -61,6 +63,7 @@ final class FrontHandler extends HttpHandler {
     this.paths = paths;
     this.budget = budget;
     this.origins = origins;
+    this.listenHost = listenHost;
     setAllowCustomStatusMessage(false);
   }
 
@@ -123,7 +126,8 @@ final class FrontHandler extends HttpHandler {
   }
 
   private void handOn(Request request, Response response, OpenConnection client, Map<String, String> headers) throws Exception {
-    // Nothing from here on asks under which name it was called, and Jersey fails at names that Java's URI has not, such as a_b.
+    request.setAttribute(RequestSource.PROPERTY, new RequestSource(request.getHeader(Header.Host), listenHost));
+    // Jersey fails at names that Java's URI has not, such as a_b.
     request.getRequest().getHeaders().setValue(Header.Host).setString(HOST);
     RequestMemory memory = new RequestMemory(budget);
     request.addAfterServiceListener(answered -> memory.close());

@@ -83,7 +83,7 @@ public final class HttpListener {
     Problems problems = application.problems();
     GrizzlyHttpContainer jersey = ContainerFactory.createContainer(GrizzlyHttpContainer.class, application.config());
     Admission admission = new Admission(calls, new RequestClassifier(contract), metrics);
-    FrontHandler front = new FrontHandler(jersey, problems, application.paths(), memory, origins, admission, new Deadlines(calls.time()));
+    FrontHandler front = new FrontHandler(jersey, problems, application.paths(), memory, origins, host, admission, new Deadlines(calls.time()));
 
     HttpServer server = new HttpServer();
     OpenConnections connections = new OpenConnections(limits, memory, Descriptors.ofOpenConnections(), problems, metrics);

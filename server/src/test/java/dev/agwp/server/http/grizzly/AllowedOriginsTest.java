@@ -70,7 +70,7 @@ final class AllowedOriginsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"https://evil.example", "http://app.example", "https://app.example:8443", "https://app.example.evil.example",
-      "https://sub.app.example", "null", "http://agwp:81", "http://not-agwp"})
+      "https://sub.app.example", "null", "http://localhost:81", "http://not-localhost"})
   void a_page_of_another_origin_reads_nothing_and_changes_nothing(String origin) {
     long before = DATABASE.number("select count(*) from job");
 
@@ -79,7 +79,8 @@ final class AllowedOriginsTest {
       ErrorLeakTest.assertProblem(answer, 403, "permission_denied");
       assertThat(answer).contains("--allow-origin").doesNotContainIgnoringCase("Access-Control");
     }
-    assertThat(ask(server, "GET /v1/jobs", from(origin) + bearer)).contains("\r\nVary: Origin\r\n").doesNotContainIgnoringCase("Access-Control");
+    assertThat(ask(server, "GET /v1/jobs", from(origin) + bearer)).startsWith("HTTP/1.1 403").contains("\r\nVary: Origin\r\n")
+        .doesNotContainIgnoringCase("Access-Control");
     assertThat(DATABASE.number("select count(*) from job")).isEqualTo(before);
   }
 
@@ -90,7 +91,7 @@ final class AllowedOriginsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "Origin: http://agwp\r\n", "Origin: https://proxy.example\r\nSec-Fetch-Site: same-origin\r\n"})
+  @ValueSource(strings = {"", "Origin: http://localhost\r\n", "Origin: https://proxy.example\r\nSec-Fetch-Site: same-origin\r\n"})
   void programs_and_the_dashboard_need_not_be_listed(String headers) {
     assertThat(enqueue(server, headers + bearer)).startsWith("HTTP/1.1 201").contains("\r\nVary: Origin\r\n")
         .doesNotContainIgnoringCase("Access-Control");
@@ -103,11 +104,20 @@ final class AllowedOriginsTest {
   }
 
   @Test
-  void a_server_without_a_list_takes_no_notice_of_origins() {
-    RawHttp released = new RawHttp(DATABASE.serve().base());
+  void default_server_rejects_every_origin_but_its_own() {
+    RawHttp unlisted = new RawHttp(DATABASE.serve().base());
+    long before = DATABASE.number("select count(*) from job");
 
-    assertThat(ask(released, "OPTIONS /v1/jobs", from(APP) + ASKS)).startsWith("HTTP/1.1 405").doesNotContain("Access-Control", "Vary");
-    assertThat(enqueue(released, from(APP) + bearer)).startsWith("HTTP/1.1 201").doesNotContain("Access-Control", "Vary");
+    for (String response : List.of(ask(unlisted, "OPTIONS /v1/jobs", from(APP) + ASKS), enqueue(unlisted, from(APP) + bearer),
+        enqueue(unlisted, from("null") + bearer), ask(unlisted, "GET /v1/jobs", from(APP) + bearer))) {
+      ErrorLeakTest.assertProblem(response, 403, "permission_denied");
+      assertThat(response).contains("--allow-origin").doesNotContain("Access-Control");
+    }
+    assertThat(DATABASE.number("select count(*) from job")).isEqualTo(before);
+    assertThat(enqueue(unlisted, from("http://localhost") + bearer)).startsWith("HTTP/1.1 201");
+    assertThat(ask(unlisted, "GET /ui/main.js", from("http://proxy.example"))).startsWith("HTTP/1.1 200");
+    String throughTlsProxy = from("https://proxy.example") + "Sec-Fetch-Site: same-origin\r\nX-Forwarded-Proto: https\r\n";
+    assertThat(enqueue(unlisted, throughTlsProxy + bearer)).startsWith("HTTP/1.1 201");
   }
 
   @ParameterizedTest

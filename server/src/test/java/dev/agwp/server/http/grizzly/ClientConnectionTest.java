@@ -107,7 +107,7 @@ final class ClientConnectionTest {
   }
 
   private void send(String path) throws IOException {
-    client.getOutputStream().write(("GET " + path + " HTTP/1.1\r\nHost: a\r\n\r\n").getBytes(US_ASCII));
+    client.getOutputStream().write(("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n").getBytes(US_ASCII));
   }
 
   private String answer(Call call) throws IOException {

@@ -107,7 +107,7 @@ final class HandMadeClient implements Closeable {
   }
 
   byte[] get(String path) throws GeneralSecurityException {
-    return sealed(DATA, ("GET " + path + " HTTP/1.1\r\nHost: x\r\n\r\n").getBytes(US_ASCII));
+    return sealed(DATA, ("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n").getBytes(US_ASCII));
   }
 
   /** Such as HTTP/1.1 200. @throws IOException when the connection has ended before it */

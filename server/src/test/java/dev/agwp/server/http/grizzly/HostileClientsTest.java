@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 final class HostileClientsTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final Duration SHORT = Duration.ofMillis(400);
-  private static final String HEAD = "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n";
+  private static final String HEAD = "POST /v1/jobs HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n";
   private static final String BODY = "{\"queue\": \"q\"}";
   private static final int MEGABYTE = 1024 * 1024;
 
@@ -149,7 +149,7 @@ final class HostileClientsTest {
     Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, Duration.ofSeconds(1), 3 * MEGABYTE));
     Socket never = connect(api);
     Socket once = connect(api);
-    send(once, "GET /healthz HTTP/1.1\r\nHost: a\r\n\r\n");
+    send(once, "GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n");
     assertThat(RawHttp.answer(once.getInputStream())).startsWith("HTTP/1.1 200");
 
     assertThat(never.getInputStream().read()).isEqualTo(-1);
@@ -161,7 +161,7 @@ final class HostileClientsTest {
     Api api = database.serve(new Limits(100, 100, LONG, LONG, SHORT, LONG, 3_000L * MEGABYTE));
     largeJobs(api);
     for (int i = 0; i < 5; i++) {
-      send(connectReadingLittle(api), "GET /v1/jobs HTTP/1.1\r\nHost: a\r\n\r\n");
+      send(connectReadingLittle(api), "GET /v1/jobs HTTP/1.1\r\nHost: localhost\r\n\r\n");
     }
 
     await().until(() -> ended(api, "slow_reader") == 5);
@@ -173,7 +173,7 @@ final class HostileClientsTest {
     Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, 3 * MEGABYTE));
     largeJobs(api);
 
-    send(connectReadingLittle(api), "GET /v1/jobs HTTP/1.1\r\nHost: a\r\n\r\n");
+    send(connectReadingLittle(api), "GET /v1/jobs HTTP/1.1\r\nHost: localhost\r\n\r\n");
 
     await().until(() -> ended(api, "unread_answers") == 1);
   }
@@ -184,7 +184,7 @@ final class HostileClientsTest {
     largeJobs(api);
     Socket socket = connectReadingLittle(api);
 
-    send(socket, "GET /v1/jobs HTTP/1.1\r\nHost: a\r\n\r\n".repeat(10));
+    send(socket, "GET /v1/jobs HTTP/1.1\r\nHost: localhost\r\n\r\n".repeat(10));
 
     await().until(() -> ended(api, "unread_answers") == 1);
   }
@@ -195,7 +195,7 @@ final class HostileClientsTest {
     largeJobs(api);
     long expected = api.get("/v1/jobs").http().body().length;
     Socket socket = connectReadingLittle(api);
-    send(socket, "GET /v1/jobs HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n");
+    send(socket, "GET /v1/jobs HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
     await().until(() -> socket.getInputStream().available() > 0);
 
     assertThat(socket.getInputStream().readAllBytes().length).isGreaterThan((int) expected);
@@ -207,12 +207,12 @@ final class HostileClientsTest {
     Socket socket = connect(api);
     String request = HEAD + "Content-Length: " + BODY.length() + "\r\n\r\n" + BODY;
 
-    send(socket, request + request + "GET /healthz HTTP/1.1\r\nHost: a\r\n\r\nGET /healthz HTT");
+    send(socket, request + request + "GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\nGET /healthz HTT");
 
     assertThat(RawHttp.answer(socket.getInputStream())).startsWith("HTTP/1.1 201");
     assertThat(RawHttp.answer(socket.getInputStream())).startsWith("HTTP/1.1 201");
     assertThat(RawHttp.answer(socket.getInputStream())).startsWith("HTTP/1.1 200");
-    send(socket, "P/1.1\r\nHost: a\r\n\r\n");
+    send(socket, "P/1.1\r\nHost: localhost\r\n\r\n");
     assertThat(RawHttp.answer(socket.getInputStream())).startsWith("HTTP/1.1 200");
   }
 
@@ -333,7 +333,7 @@ final class HostileClientsTest {
   }
 
   private static boolean healthy(Socket socket) throws IOException {
-    send(socket, "GET /healthz HTTP/1.1\r\nHost: a\r\n\r\n");
+    send(socket, "GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n");
     return RawHttp.answer(socket.getInputStream()).startsWith("HTTP/1.1 200");
   }
 

@@ -105,7 +105,7 @@ final class HostileTlsTest {
     try (SSLSocket socket = (SSLSocket) client.getSocketFactory().createSocket(server.getHost(), server.getPort())) {
       socket.setSoTimeout(20_000);
       socket.setEnabledProtocols(new String[] {protocol});
-      socket.getOutputStream().write("GET /v1/jobs HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(US_ASCII));
+      socket.getOutputStream().write("GET /v1/jobs HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(US_ASCII));
       byte[] status = new byte["HTTP/1.1 200".length()];
       new DataInputStream(socket.getInputStream()).readFully(status);
       return new String(status, US_ASCII);
@@ -202,7 +202,7 @@ final class HostileTlsTest {
     URI server = serve(40_000);
     try (Socket one = halfAHello(server); Socket other = halfAHello(server); HandMadeClient honest = stranger(server)) {
       await().until(() -> hasEnded(one) || hasEnded(other));
-      byte[] request = honest.sealed(DATA, "GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(US_ASCII), 16_000);
+      byte[] request = honest.sealed(DATA, "GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(US_ASCII), 16_000);
 
       honest.send(Arrays.copyOf(request, request.length - 1));
 

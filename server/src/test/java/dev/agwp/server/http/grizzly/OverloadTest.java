@@ -156,18 +156,18 @@ final class OverloadTest {
   @Test
   void who_is_refused_as_one_too_many_keeps_its_connection() throws IOException {
     try (TestDatabase database = TestDatabase.sqlite();
-        Socket client = send(database.serve(NO_ROOM), "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Length: 2\r\n\r\n{}")) {
+        Socket client = send(database.serve(NO_ROOM), "POST /v1/jobs HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\n\r\n{}")) {
       assertThat(RawHttp.answer(client.getInputStream())).startsWith("HTTP/1.1 503").doesNotContain("Connection:");
 
-      client.getOutputStream().write("GET /healthz HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+      client.getOutputStream().write("GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
 
       assertThat(RawHttp.answer(client.getInputStream())).startsWith("HTTP/1.1 200");
     }
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"GET /v1/queues HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n", "GET /v1/queues HTTP/1.0\r\n\r\n",
-      "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n"})
+  @ValueSource(strings = {"GET /v1/queues HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n", "GET /v1/queues HTTP/1.0\r\n\r\n",
+      "POST /v1/jobs HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n"})
   void a_connection_that_any_other_answer_would_end_is_closed_after_a_refusal_too(String request) throws IOException {
     try (TestDatabase database = TestDatabase.sqlite(); Socket client = send(database.serve(NO_ROOM), request)) {
       assertThat(RawHttp.answer(client.getInputStream())).startsWith("HTTP/1.1 503").contains("Connection: close");
@@ -177,7 +177,7 @@ final class OverloadTest {
 
   @Test
   void requests_that_came_behind_a_refused_one_are_read_as_they_were_sent() throws IOException {
-    String request = "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nX-Request-Id: r%d\r\nContent-Length: " + JOB.length() + "\r\n\r\n" + JOB;
+    String request = "POST /v1/jobs HTTP/1.1\r\nHost: localhost\r\nX-Request-Id: r%d\r\nContent-Length: " + JOB.length() + "\r\n\r\n" + JOB;
     String requests = String.join("", IntStream.range(0, 10).mapToObj(request::formatted).toList());
     try (TestDatabase database = TestDatabase.sqlite(); Socket client = send(database.serve(NO_ROOM), requests)) {
       for (int i = 0; i < 10; i++) {
@@ -189,9 +189,9 @@ final class OverloadTest {
   @ParameterizedTest
   @ValueSource(strings = {"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS", "TRACE", "CONNECT", "PRI", "OTHER"})
   void the_body_of_a_refused_request_is_never_read_as_a_request(String method) throws IOException {
-    String probe = "GET /healthz HTTP/1.1\r\nHost: a\r\nX-Request-Id: %s\r\nConnection: close\r\n\r\n";
+    String probe = "GET /healthz HTTP/1.1\r\nHost: localhost\r\nX-Request-Id: %s\r\nConnection: close\r\n\r\n";
     String body = probe.formatted("smuggled");
-    String request = method + " /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
+    String request = method + " /v1/jobs HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
     try (TestDatabase database = TestDatabase.sqlite(); Socket client = send(database.serve(NO_ROOM), request + probe.formatted("last"))) {
       assertThat(new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).startsWith("HTTP/1.1 ").doesNotContain("smuggled");
     }
@@ -230,7 +230,7 @@ final class OverloadTest {
   void one_too_many_is_refused_in_the_format_that_it_asks_for(String path, String header, String value, String answeredIn) throws IOException {
     try (TestDatabase database = TestDatabase.sqlite()) {
       Api api = database.serve(Limits.of(1, 1));
-      try (Socket other = send(api, "GET /healthz HTTP/1.1\r\nHost: a\r\n\r\n")) {
+      try (Socket other = send(api, "GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n")) {
         RawHttp.answer(other.getInputStream());
 
         Api.Answer refused = api.send(api.request(path).header(header, value).build());
@@ -250,7 +250,7 @@ final class OverloadTest {
       String jobId = database.serve().aClaimedJob("w");
       Api api = database.serve(Limits.of(3, 3));
       for (int i = 0; i < 3; i++) {
-        others.add(send(api, "GET /healthz HTTP/1.1\r\nHost: a\r\n\r\n"));
+        others.add(send(api, "GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n"));
         assertThat(RawHttp.answer(others.get(i).getInputStream())).startsWith("HTTP/1.1 200").doesNotContain("Connection: close");
       }
 
@@ -292,7 +292,7 @@ final class OverloadTest {
     try (TestDatabase database = TestDatabase.sqlite()) {
       Api api = database.serve(new Limits(3, 3, LONG, LONG, LONG, LONG, 3 * 1024 * 1024));
       while (stalled.size() < THREE_AND_SPARE) {
-        Socket socket = send(api, "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Length: 2\r\nExpect: 100-continue\r\n\r\n");
+        Socket socket = send(api, "POST /v1/jobs HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\nExpect: 100-continue\r\n\r\n");
         stalled.add(socket);
         assertThat(socket.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 100");
       }
@@ -329,7 +329,8 @@ final class OverloadTest {
   /** False where the server has closed the connection instead of asking for the body. */
   private static boolean sendsHeartbeat(Api api, String jobId, List<Socket> open) throws IOException {
     try {
-      Socket socket = send(api, "POST /v1/jobs/" + jobId + "/heartbeat HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: "
+      Socket socket = send(api, "POST /v1/jobs/" + jobId + "/heartbeat HTTP/1.1\r\nHost: localhost\r\n"
+          + "Content-Type: application/json\r\nContent-Length: "
           + HOLDER.length() + "\r\nExpect: 100-continue\r\n\r\n");
       if (socket.getInputStream().read() < 0) {
         socket.close();
@@ -365,7 +366,7 @@ final class OverloadTest {
     try (TestDatabase database = TestDatabase.sqlite()) {
       Api api = database.serve(new Limits(100, 100, LONG, LONG, LONG, LONG, 3_000));
       String jobId = api.aClaimedJob("w");
-      String head = " HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nExpect: 100-continue\r\nContent-Length: ";
+      String head = " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nExpect: 100-continue\r\nContent-Length: ";
       try (Socket slow = send(api, "POST /v1/jobs" + head + "2000\r\n\r\n");
           Socket holder = send(api, "POST /v1/jobs/" + jobId + "/heartbeat" + head + HOLDER.length() + "\r\n\r\n")) {
         for (Socket each : List.of(slow, holder)) {

@@ -139,7 +139,7 @@ final class PinnedMemoryTest {
       }
 
       for (Socket client : crowd) {
-        client.getOutputStream().write(("GET " + path + " HTTP/1.1\r\nHost: x\r\n\r\n").getBytes(US_ASCII));
+        client.getOutputStream().write(("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n").getBytes(US_ASCII));
       }
 
       assertThat(crowd).extracting(PinnedMemoryTest::statusLine).contains("HTTP/1.1 200").isSubsetOf("HTTP/1.1 200", "HTTP/1.1 503", "closed");
@@ -213,7 +213,7 @@ final class PinnedMemoryTest {
 
   private void assertAlive(SocketFactory factory, URI server) throws IOException {
     Socket probe = connected(factory, server);
-    probe.getOutputStream().write("GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(US_ASCII));
+    probe.getOutputStream().write("GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(US_ASCII));
     assertThat(probe.getInputStream().readNBytes(12)).asString(US_ASCII).isEqualTo("HTTP/1.1 200");
   }
 

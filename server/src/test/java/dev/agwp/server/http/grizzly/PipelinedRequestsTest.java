@@ -21,12 +21,13 @@ import org.junit.jupiter.api.Test;
 final class PipelinedRequestsTest {
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final int AHEAD = 10;
-  private static final String HEALTH = "GET /healthz HTTP/1.1\r\nHost: a\r\n\r\n";
-  private static final String MANY = ("GET /healthz HTTP/1.1\r\nHost: a\r\nX-Filler: " + "x".repeat(2_000) + "\r\n\r\n").repeat(AHEAD);
-  private static final String TOO_LARGE = "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 50000000\r\n\r\n";
+  private static final String HEALTH = "GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n";
+  private static final String MANY = ("GET /healthz HTTP/1.1\r\nHost: localhost\r\nX-Filler: " + "x".repeat(2_000) + "\r\n\r\n").repeat(AHEAD);
+  private static final String TOO_LARGE =
+      "POST /v1/jobs HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 50000000\r\n\r\n";
   private static final String CLAIM = "{\"queues\": [\"q\"], \"worker\": \"w\", \"wait_seconds\": 60}";
   private static final String WAITS =
-      "POST /v1/jobs/claim HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: " + CLAIM.length() + "\r\n\r\n" + CLAIM;
+      "POST /v1/jobs/claim HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: " + CLAIM.length() + "\r\n\r\n" + CLAIM;
 
   private final TestDatabase database = TestDatabase.sqlite();
   private final Api api = database.serve(new Limits(1_000, 1_000, LONG, LONG, LONG, LONG, MANY.length() * 9 / 2));
@@ -46,7 +47,7 @@ final class PipelinedRequestsTest {
     await().until(() -> api.get("/metrics").text().contains("agwp_claims_waiting 1"));
 
     assertThat(RawHttp.answer(send(MANY))).startsWith("HTTP/1.1 503").contains("Retry-After: ", "nothing was done");
-    assertThat(send("HEAD /healthz HTTP/1.1\r\nHost: a\r\nX-Request-Id: mine\r\n\r\n" + MANY)).asString(US_ASCII)
+    assertThat(send("HEAD /healthz HTTP/1.1\r\nHost: localhost\r\nX-Request-Id: mine\r\n\r\n" + MANY)).asString(US_ASCII)
         .startsWith("HTTP/1.1 503").contains("X-Request-Id: mine").endsWith("\r\n\r\n");
     assertThat(RawHttp.answer(send(HEALTH + HEALTH))).startsWith("HTTP/1.1 200");
 
@@ -80,7 +81,7 @@ final class PipelinedRequestsTest {
 
   @Test
   void those_of_a_connection_that_is_closed_count_no_longer() throws IOException {
-    String closes = "GET /healthz HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n";
+    String closes = "GET /healthz HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
     for (int i = 0; i < 3; i++) {
       await().until(() -> RawHttp.answer(send(closes + MANY)).startsWith("HTTP/1.1 200"));
     }

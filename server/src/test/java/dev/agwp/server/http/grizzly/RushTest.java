@@ -41,9 +41,9 @@ final class RushTest {
   /** Refused by the thread that reads it: who has an answer has been read. */
   private static final String NO_REQUEST = "no request\r\n\r\n";
   private static final String OPEN = "agwp_connections_open ";
-  private static final String ENQUEUE = "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 13\r\n\r\n"
+  private static final String ENQUEUE = "POST /v1/jobs HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 13\r\n\r\n"
       + "{\"queue\":\"q\"}";
-  static final String HEARTBEAT = "POST /v1/jobs/" + new UUID(0, 0) + "/heartbeat HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
+  static final String HEARTBEAT = "POST /v1/jobs/" + new UUID(0, 0) + "/heartbeat HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
       + "Content-Length: 14\r\n\r\n{\"worker\":\"w\"}";
 
   private final List<Socket> sockets = new ArrayList<>();
@@ -175,7 +175,7 @@ final class RushTest {
   }
 
   private static String get(String path) {
-    return "GET " + path + " HTTP/1.1\r\nHost: a\r\n\r\n";
+    return "GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
   }
 
   private List<Socket> many(int count, String request) throws IOException {

@@ -22,13 +22,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Thorough
 final class SmugglingTest {
   private static final TestDatabase DATABASE = TestDatabase.sqlite();
-  private static final String POST = "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n";
+  private static final String POST = "POST /v1/jobs HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n";
   private static final String HIDDEN = POST + "Content-Length: 14\r\n\r\n{\"queue\": \"q\"}";
   private static final String AS_BODY = "Content-Length: " + HIDDEN.length() + "\r\n\r\n" + HIDDEN;
   private static final String NO_CHUNKS = "0\r\n\r\n";
   private static final String SIZE = Integer.toHexString(HIDDEN.length()) + "\r\n";
   private static final String AS_CHUNK = SIZE + HIDDEN + "\r\n" + NO_CHUNKS;
-  private static final String HEALTH = "GET /healthz HTTP/1.1\r\nHost: a\r\n";
+  private static final String HEALTH = "GET /healthz HTTP/1.1\r\nHost: localhost\r\n";
   private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] (\\d{3})");
   private static Api api;
 

@@ -53,7 +53,8 @@ final class StoppingServerTest {
   }
 
   private static String listQueues(Socket open) throws IOException {
-    open.getOutputStream().write("GET /v1/queues HTTP/1.1\r\nHost: a\r\nOrigin: https://app.example\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+    open.getOutputStream()
+        .write("GET /v1/queues HTTP/1.1\r\nHost: localhost\r\nOrigin: https://app.example\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
     return RawHttp.answer(open.getInputStream());
   }
 }

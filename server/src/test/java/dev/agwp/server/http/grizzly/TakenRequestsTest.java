@@ -2,6 +2,7 @@ package dev.agwp.server.http.grizzly;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agwp.server.access.AccessOptions;
 import dev.agwp.server.http.ErrorLeakTest;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.RawHttp;
@@ -11,6 +12,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -22,17 +24,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class TakenRequestsTest {
   private static final TestDatabase DATABASE = TestDatabase.sqlite();
   private static final String BODY = "{\"queue\": \"q\"}";
-  private static final String POST = "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n";
+  private static final String POST = "POST /v1/jobs HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n";
   private static final String WHOLE = POST + "Content-Length: " + BODY.length() + "\r\n\r\n" + BODY;
   private static final String CHUNKED = POST + "Transfer-Encoding: chunked\r\n\r\n";
   private static final String BEYOND_ASCII = "\u0080b\u00e4\u00ff";
   private static Api api;
   private static RawHttp raw;
+  private static RawHttp anonymous;
 
   @BeforeAll
   static void serve() {
     api = DATABASE.serve();
     raw = new RawHttp(api.base());
+    anonymous = new RawHttp(DATABASE.serve(new AccessOptions(false, true, List.of(), 0, 0, Set.of())).base());
   }
 
   @AfterAll
@@ -43,7 +47,7 @@ final class TakenRequestsTest {
   /** RFC 9110, 5.5. */
   @ParameterizedTest(name = "{0}")
   @ValueSource(strings = {"X-Anything", "User-Agent", "Referer", "Cookie", "Accept-Language", "Accept-Charset", "Accept-Encoding", "If-Match",
-      "If-Modified-Since", "Range", "Via", "Forwarded", "Upgrade", "Connection", "Cache-Control", "Date", "Content-Language",
+      "If-Modified-Since", "Range", "Upgrade", "Connection", "Cache-Control", "Date", "Content-Language",
       "Authorization", "Expect"})
   void a_header_may_hold_bytes_beyond_ascii(String name) {
     String request = WHOLE.replace("\r\nHost", "\r\n" + name + ": " + BEYOND_ASCII + "\r\nHost");
@@ -72,7 +76,7 @@ final class TakenRequestsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"HTTP/1.1, 'Host: a', 100, 200", "HTTP/1.0, 'X: a', 100, 200", "HTTP/1.1, 'Host: a', 101, 400"})
+  @CsvSource({"HTTP/1.1, 'Host: localhost', 100, 200", "HTTP/1.0, 'X: a', 100, 200", "HTTP/1.1, 'Host: localhost', 101, 400"})
   void a_request_may_have_a_hundred_headers(String protocol, String first, int headers, int status) {
     String request = "GET /v1/queues " + protocol + "\r\n" + first + "\r\n" + "X: a\r\n".repeat(headers - 1) + "\r\n";
 
@@ -103,7 +107,7 @@ final class TakenRequestsTest {
   @ParameterizedTest(name = "{0}")
   @ValueSource(strings = {"my_service", "my_service:8080", "-", "", "a..b", "a~b", "a%41", "a;b", "a,b", "1.2.3.4", "[::1]:80", "::1", "*"})
   void a_server_may_be_called_by_any_name(String host) {
-    String answer = raw.send(WHOLE.replace("Host: a", "Host: " + host));
+    String answer = anonymous.send(WHOLE.replace("Host: localhost", "Host: " + host));
 
     assertThat(answer).startsWith("HTTP/1.1 201");
   }
@@ -175,7 +179,7 @@ final class TakenRequestsTest {
         send(clients.get(cut - 1), request.substring(0, cut));
       }
       // Answered after the server has read what came before.
-      send(other, "GET /healthz HTTP/1.1\r\nHost: a\r\n\r\n");
+      send(other, "GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n");
       assertThat(RawHttp.answer(other.getInputStream())).startsWith("HTTP/1.1 200");
       for (int cut = 1; cut < request.length(); cut++) {
         send(clients.get(cut - 1), request.substring(cut));
@@ -191,15 +195,17 @@ final class TakenRequestsTest {
 
   /** RFC 9112, 3.2.2. */
   @ParameterizedTest(name = "{0}")
-  @CsvSource({"http://b/healthz, 200", "https://b:1/healthz, 200", "http://b, 200", "http://b/v1/jobs?page_size=1, 200", "http://b/v1/nothing, 404"})
+  @CsvSource({"http://b/healthz, 200", "https://b:1/healthz, 200", "http://b, 200", "http://localhost/v1/jobs?page_size=1, 200",
+      "http://b/v1/nothing, 404"})
   void a_request_may_name_the_whole_uri(String target, int status) {
     assertThat(raw.send("GET " + target + " HTTP/1.1", "", new byte[0])).startsWith("HTTP/1.1 " + status);
   }
 
   @ParameterizedTest(name = "{0}")
-  @ValueSource(strings = {"HEAD /healthz HTTP/1.1\r\nHost: a\r\n\r\n", "HEAD /v1/jobs HTTP/1.1\r\nHost: a\r\n\r\n",
-      "HEAD /v1/nothing HTTP/1.1\r\nHost: a\r\n\r\n", "HEAD /v1/%zz HTTP/1.1\r\nHost: a\r\n\r\n", "HEAD /v1/jobs HTTP/1.1\r\nHost : a\r\n\r\n",
-      "HEAD /metrics HTTP/1.1\r\nHost: a\r\n\r\n", "HEAD / HTTP/1.1\r\nHost: a\r\nAccept: text/html\r\n\r\n"})
+  @ValueSource(strings = {"HEAD /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n", "HEAD /v1/jobs HTTP/1.1\r\nHost: localhost\r\n\r\n",
+      "HEAD /v1/nothing HTTP/1.1\r\nHost: localhost\r\n\r\n", "HEAD /v1/%zz HTTP/1.1\r\nHost: localhost\r\n\r\n",
+      "HEAD /v1/jobs HTTP/1.1\r\nHost : a\r\n\r\n",
+      "HEAD /metrics HTTP/1.1\r\nHost: localhost\r\n\r\n", "HEAD / HTTP/1.1\r\nHost: localhost\r\nAccept: text/html\r\n\r\n"})
   void an_answer_to_head_has_no_body(String request) throws IOException {
     try (Socket socket = connect()) {
       send(socket, request);
@@ -212,8 +218,9 @@ final class TakenRequestsTest {
 
   /** RFC 9110, 6.6.1. */
   @ParameterizedTest(name = "{0}")
-  @ValueSource(strings = {"GET /v1/queues HTTP/1.1\r\nHost: a\r\n\r\n", "GET /v1/%zz HTTP/1.1\r\nHost: a\r\n\r\n", "GET /v1/jobs HTTP/1.1\r\n\r\n",
-      "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\nx\r\n"})
+  @ValueSource(strings = {"GET /v1/queues HTTP/1.1\r\nHost: localhost\r\n\r\n", "GET /v1/%zz HTTP/1.1\r\nHost: localhost\r\n\r\n",
+      "GET /v1/jobs HTTP/1.1\r\n\r\n",
+      "POST /v1/jobs HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\nx\r\n"})
   void every_answer_says_when_it_was_made(String request) {
     assertThat(raw.send(request)).containsPattern("\r\nDate: [A-Z][a-z]{2}, \\d\\d [A-Z][a-z]{2} \\d{4} \\d\\d:\\d\\d:\\d\\d GMT\r\n");
   }

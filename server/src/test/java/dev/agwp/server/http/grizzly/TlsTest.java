@@ -157,7 +157,7 @@ final class TlsTest {
     HttpClient client = client(authority.client(null));
     String body = "{\"queues\": [\"q\"], \"worker\": \"gone\", \"wait_seconds\": 60}";
     try (SSLSocket socket = (SSLSocket) authority.client(null).getSocketFactory().createSocket(server.getHost(), server.getPort())) {
-      socket.getOutputStream().write(("POST /v1/jobs/claim HTTP/1.1\r\nHost: agwp\r\nContent-Type: application/json\r\nContent-Length: "
+      socket.getOutputStream().write(("POST /v1/jobs/claim HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: "
           + body.length() + "\r\n\r\n" + body).getBytes(StandardCharsets.US_ASCII));
       await().until(() -> client.send(HttpRequest.newBuilder(server.resolve("/metrics")).build(), BodyHandlers.ofString())
           .body().contains("agwp_claims_waiting 1.0"));

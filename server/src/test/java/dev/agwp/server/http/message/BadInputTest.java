@@ -25,15 +25,15 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Requests as a hostile or broken client sends them, byte for byte. Each is answered with a problem, writes nothing and leaves its
  * connection closed or fit for the next request.
  *
- * <p>What the contract allows is not here: fields it does not know, a fencing token written {@code "1"} or {@code 1.0}, no Content-Type,
+ * <p>What the contract allows is not here: a fencing token written {@code "1"} or {@code 1.0}, no Content-Type,
  * a label {@code ../x}. Its codes have one status each, so a head too large is 400, not 431 or 414, and HTTP/9.9 is 400, not 505.
  */
 final class BadInputTest {
   private static final TestDatabase DATABASE = TestDatabase.sqlite();
-  private static final String POST = "POST /v1/jobs HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n";
+  private static final String POST = "POST /v1/jobs HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n";
   private static final String BODY = "{\"queue\": \"q\"}";
   private static final String CHUNKED = POST + "Transfer-Encoding: chunked\r\n";
-  private static final String GET = "GET /v1/jobs HTTP/1.1\r\nHost: a\r\n";
+  private static final String GET = "GET /v1/jobs HTTP/1.1\r\nHost: localhost\r\n";
   private static Api api;
   private static String jobId;
 
@@ -87,7 +87,7 @@ final class BadInputTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("bodies")
   void a_bad_completion_is_a_problem_and_writes_nothing(String what, String body, int status, String code) throws IOException {
-    String head = "POST /v1/jobs/" + jobId + "/complete HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: "
+    String head = "POST /v1/jobs/" + jobId + "/complete HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: "
         + body.length() + "\r\n\r\n";
     assertRefused(head + body, status, code);
   }
@@ -172,7 +172,7 @@ final class BadInputTest {
         row("OPTIONS *", GET.replace("GET /v1/jobs", "OPTIONS *") + "\r\n", 405, "method_not_allowed"),
         row("TRACE", GET.replace("GET", "TRACE") + "\r\n", 405, "method_not_allowed")));
     for (String host : List.of("a b", "a/b", "a?b", "a#b", "b@a", "http://a", "a\\b", "a|b", "\u00e4")) {
-      rows.add(row("the Host " + host, GET.replace("Host: a", "Host: " + host) + "\r\n"));
+      rows.add(row("the Host " + host, GET.replace("Host: localhost", "Host: " + host) + "\r\n"));
     }
     for (String bad : List.of("%zz", "a|b", "a\"b", "a<b", "a b", "a{b", "a\\b", "a^b")) {
       rows.add(row("the path " + bad, GET.replace("jobs", "jobs/" + bad) + "\r\n"));
@@ -186,7 +186,7 @@ final class BadInputTest {
 
   private static Arguments claim(String what, String more) {
     String body = "{\"queues\": [\"q\"], \"worker\": \"w\", " + more + "}";
-    return row(what, "POST /v1/jobs/claim HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: " + body.length()
+    return row(what, "POST /v1/jobs/claim HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: " + body.length()
         + "\r\n\r\n" + body);
   }
 
@@ -229,7 +229,7 @@ final class BadInputTest {
       assertThat(restOf(socket)).isEmpty();
       return;
     }
-    socket.getOutputStream().write("GET /healthz HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+    socket.getOutputStream().write("GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
     assertThat(RawHttp.answer(socket.getInputStream())).startsWith("HTTP/1.1 200");
   }
 
