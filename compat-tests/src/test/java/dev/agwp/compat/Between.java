@@ -1,5 +1,8 @@
 package dev.agwp.compat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -18,6 +21,7 @@ import java.util.concurrent.Executors;
 
 /** Stands between clients and a server, and changes what they say. */
 public final class Between implements AutoCloseable {
+  private static final ObjectMapper JSON = new ObjectMapper();
   private static final int REQUEST = 0;
   private static final String REFUSAL = "{\"code\": \"invalid_argument\", \"detail\": \"one thing is wrong\", \"status\": 400}";
   private static final List<String> PASSED_ON = List.of("Content-Type", "Accept", "Authorization", "X-Request-Id");
@@ -62,6 +66,16 @@ public final class Between implements AutoCloseable {
     server.setExecutor(Executors.newCachedThreadPool());
     server.createContext("/", this::answer);
     server.start();
+  }
+
+  /** Removes a field from a JSON body, at every depth. A body without the field is returned unchanged. */
+  public static byte[] withoutField(String field, byte[] body) throws IOException {
+    if (!new String(body, StandardCharsets.UTF_8).contains("\"" + field + "\":")) {
+      return body;
+    }
+    JsonNode message = JSON.readTree(body);
+    message.findParents(field).forEach(parent -> ((ObjectNode) parent).remove(field));
+    return JSON.writeValueAsBytes(message);
   }
 
   public URI uri() {

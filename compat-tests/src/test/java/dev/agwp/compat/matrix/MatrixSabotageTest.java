@@ -61,7 +61,7 @@ final class MatrixSabotageTest {
       return switch (this) {
         case A_NUMBER_OF_AN_ANSWER_IS_MOVED -> isProtobuf && isOfOneJob && !said.isRequest() ? moved(body, 15) : body;
         case A_NUMBER_OF_A_REQUEST_IS_MOVED -> isProtobuf && isOfOneJob && said.isRequest() ? moved(body, 3) : body;
-        case THE_SUMMARY_IS_DROPPED -> said.isRequest() && !isProtobuf ? replaced(body, "\"summary\":", "\"unknown\":") : body;
+        case THE_SUMMARY_IS_DROPPED -> said.isRequest() && !isProtobuf ? Between.withoutField("summary", body) : body;
         case AN_OUTCOME_IS_INVENTED -> !said.isRequest() && !isProtobuf ? replaced(body, "\"outcome\":\"failed\"", "\"outcome\":\"passed\"") : body;
         default -> body;
       };

@@ -7,7 +7,6 @@ import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.testing.Thorough;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -65,8 +64,7 @@ public record Behaviours(List<List<Step>> all, OnServer.Beginning beginning) {
 
   /** On a server that is never told this field of a request. */
   void playWithout(String field, String url) throws SQLException {
-    Between.Change without =
-        (said, body) -> new String(body, StandardCharsets.UTF_8).replace("\"" + field + "\":", "\"unknown\":").getBytes(StandardCharsets.UTF_8);
+    Between.Change without = (said, body) -> Between.withoutField(field, body);
     try (HostedServer server = HostedServer.start(url); Between between = new Between(server.uri(), without)) {
       play(between.uri(), url);
     }

@@ -6,6 +6,7 @@ import dev.agwp.server.http.message.IgnoredFields;
 import dev.agwp.server.http.message.MessageBodies;
 import dev.agwp.server.http.message.Negotiation;
 import dev.agwp.server.http.message.Problems;
+import dev.agwp.server.http.message.UnknownInput;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.WireSchema;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -37,7 +38,8 @@ public record JerseyApplication(ResourceConfig config, Problems problems, Served
     config.register(new RepeatedParameters(contract));
     config.register(new AllowedCalls(contract, rules));
     config.register(new Answer());
-    config.register(new IgnoredFields(contract, rules));
+    config.register(new UnknownInput(contract, rules));
+    config.register(new IgnoredFields());
     config.register(new RequestLog(
         metrics, contract.operations().stream().map(Contract.Operation::id).collect(Collectors.toSet())));
     config.register(bodies);

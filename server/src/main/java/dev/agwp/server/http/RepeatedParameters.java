@@ -14,10 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.glassfish.jersey.server.ExtendedUriInfo;
 
-/**
- * Refuses a query parameter that comes twice: of two values the first would count, silently. One that the contract does not know is ignored,
- * however often it comes.
- */
+/** Refuses a known query parameter that comes twice: of two values the first would count, silently. */
 @Priority(Priorities.USER)
 final class RepeatedParameters implements ContainerRequestFilter {
   private final Map<String, List<String>> namesByOperation;

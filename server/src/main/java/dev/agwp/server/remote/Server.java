@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.agwp.server.cli.Table;
+import dev.agwp.spec.Contract;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -28,7 +29,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalDouble;
@@ -75,13 +75,15 @@ public final class Server {
           "webhook", "webhooks", "leases", "integrations", "events", "seq", "workers", "artifacts", "next_offset", "results", "gates", "gate_id",
           "steps");
   private static final String LOOK_AT_SERVER = "Check the server log and the database: agwp-server doctor --db URL.";
+  /** The manifest has the contract's version too, and is much faster to read. */
+  private static final String CONTRACT_VERSION =
+      Objects.requireNonNullElseGet(Server.class.getPackage().getImplementationVersion(), () -> Contract.load().version());
 
   private final URI base;
   private final Supplier<String> token;
   private final HttpClient http;
   private final Duration answerMax;
   private final CommandSpec command;
-  private final Set<String> reportedIgnoredFields = new HashSet<>();
   private HttpResponse<byte[]> latest;
   private boolean hasAnswered;
   private boolean isVersionChecked;
@@ -139,6 +141,7 @@ public final class Server {
     if (latest.statusCode() >= REDIRECTED) {
       throwIfRejected(parsedResponse());
     }
+    throwIfFieldsIgnored("");
     return latest.body();
   }
 
@@ -219,7 +222,7 @@ public final class Server {
   }
 
   private HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(URI.create(base.toString().replaceFirst("/+$", "") + path));
+    return HttpRequest.newBuilder(URI.create(base.toString().replaceFirst("/+$", "") + path)).header("Agwp-Contract", CONTRACT_VERSION);
   }
 
   private HttpRequest.Builder jsonRequest(String method, String path, JsonNode body) {
@@ -234,9 +237,9 @@ public final class Server {
 
   /** Returns the body of the latest response, unless that response is an error. */
   private JsonNode message() {
-    warnAboutIgnoredFields();
     JsonNode message = parsedResponse();
     throwIfRejected(message);
+    throwIfFieldsIgnored(message.path("job_id").asText());
     return message;
   }
 
@@ -295,12 +298,13 @@ public final class Server {
     }
   }
 
-  /** Warns once, although polling and paging repeat the request. */
-  private void warnAboutIgnoredFields() {
-    List<String> names = latest.headers().allValues("Agwp-Ignored-Fields").stream().flatMap(header -> Stream.of(header.split(",")))
-        .map(name -> Table.printable(name).strip()).filter(name -> !name.isEmpty() && !reportedIgnoredFields.contains(name)).toList();
-    if (reportedIgnoredFields.addAll(names)) {
-      command.commandLine().getErr().println("Warning: the server ignored these unknown fields or parameters: " + String.join(", ", names));
+  /** An older server has applied the request without the fields that it does not know. The error is never retried. */
+  private void throwIfFieldsIgnored(String jobId) {
+    String names = String.join(", ", latest.headers().allValues("Agwp-Ignored-Fields"));
+    if (!names.isBlank()) {
+      String job = jobId.isEmpty() ? "" : " (job " + jobId + ")";
+      throw new CallFailed(CallFailed.NOT_IMPLEMENTED, Table.printable("The server applied the request" + job
+          + ", but ignored fields or parameters that it does not know: " + names + ". Check the result, and upgrade the server."));
     }
   }
 

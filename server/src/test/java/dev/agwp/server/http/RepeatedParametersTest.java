@@ -60,7 +60,7 @@ final class RepeatedParametersTest {
     List<String> before = DATABASE.everything();
     String once = path + "?" + required + name + "=" + value;
     String sameName = "%" + Integer.toHexString(name.charAt(0)) + name.substring(1);
-    for (String twice : List.of(once + "&" + name + "=" + value, once + "&" + name + "=x", once + "&other=1&" + sameName + "=")) {
+    for (String twice : List.of(once + "&" + name + "=" + value, once + "&" + name + "=x", once + "&" + sameName + "=")) {
       Api.Answer answer = api.get(twice);
 
       answer.refused(400, "invalid_argument");
@@ -80,10 +80,10 @@ final class RepeatedParametersTest {
   }
 
   @Test
-  void one_that_the_contract_does_not_know_may_come_as_often_as_it_likes() {
-    assertThat(api.get("/v1/jobs?later=1&later=2").status()).isEqualTo(200);
+  void newer_client_may_repeat_an_unknown_parameter() {
     // A parameter of another operation is none of this one.
-    assertThat(api.get("/v1/queues?queue=a&queue=b").status()).isEqualTo(200);
-    assertThat(api.post("/v1/jobs?queue=a&queue=b", "{\"queue\": \"q\"}").status()).isEqualTo(201);
+    for (String path : List.of("/v1/jobs?later=1&later=2", "/v1/queues?queue=a&queue=b")) {
+      assertThat(api.send(api.request(path).header("Agwp-Contract", "99.0.0").build()).status()).isEqualTo(200);
+    }
   }
 }

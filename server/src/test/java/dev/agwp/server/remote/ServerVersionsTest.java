@@ -9,10 +9,13 @@ import dev.agwp.server.testing.AgwpCommand.Ran;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.faults.Gateway;
+import dev.agwp.spec.Contract;
 import dev.agwp.testing.CiTier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -58,21 +61,29 @@ final class ServerVersionsTest {
   }
 
   @Test
-  void ignored_fields_cause_one_warning_for_all_pages() throws IOException {
+  void ignored_field_is_an_error_and_the_request_is_not_repeated() throws IOException {
+    List<String> declared = new CopyOnWriteArrayList<>();
     HttpServer stub = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     stub.createContext("/", call -> {
-      boolean isLastPage = call.getRequestURI().getQuery().contains("page_token");
-      byte[] body = (isLastPage ? "{\"queues\": []}" : "{\"queues\": [], \"next_page_token\": \"t\"}").getBytes(UTF_8);
-      call.getResponseHeaders().add("Agwp-Ignored-Fields", "depends_on,timezone");
-      call.getResponseHeaders().add("Agwp-Version", "2.0.0");
+      byte[] body = "{\"job_id\": \"j1\", \"queues\": []}".getBytes(UTF_8);
+      if (call.getRequestURI().getPath().startsWith("/v1/")) {
+        declared.add(call.getRequestHeaders().getFirst("Agwp-Contract"));
+        call.getResponseHeaders().add("Agwp-Ignored-Fields", "priority, timezone");
+      }
+      call.getResponseHeaders().add("Agwp-Version", "1.10.0");
       call.sendResponseHeaders(200, body.length);
       call.getResponseBody().write(body);
       call.close();
     });
     stub.start();
     try {
-      assertThat(here("queues", "--json", "--server", "http://127.0.0.1:" + stub.getAddress().getPort()))
-          .isEqualTo(new Ran(0, "", "Warning: the server ignored these unknown fields or parameters: depends_on, timezone\n"));
+      String url = "http://127.0.0.1:" + stub.getAddress().getPort();
+
+      assertThat(here("jobs", "enqueue", "q", "--server", url)).isEqualTo(new Ran(1, "",
+          "The server applied the request (job j1), but ignored fields or parameters that it does not know: priority, timezone. "
+              + "Check the result, and upgrade the server.\n"));
+      assertThat(declared).containsExactly(Contract.load().version());
+      assertThat(here("queues", "--json", "--server", url).status()).isOne();
     } finally {
       stub.stop(0);
     }

@@ -22,11 +22,11 @@ final class CheckedParser extends JsonParserDelegate {
   private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z0-9_-]{1,100}");
 
   private final ValueRules ofMessage;
-  private final IgnoredFields.Listener unknownFields;
+  private final UnknownInput.Listener unknownFields;
   /** Of the objects and lists that the parser is in, the innermost first. */
   private final Deque<ValueRules> within = new ArrayDeque<>();
 
-  CheckedParser(JsonParser parser, ValueRules ofMessage, IgnoredFields.Listener unknownFields) {
+  CheckedParser(JsonParser parser, ValueRules ofMessage, UnknownInput.Listener unknownFields) {
     super(parser);
     this.ofMessage = ofMessage;
     this.unknownFields = unknownFields;
@@ -86,15 +86,13 @@ final class CheckedParser extends JsonParserDelegate {
   @Override
   public JsonParser skipChildren() throws IOException {
     boolean begins = delegate.currentToken().isStructStart();
-    // Null is the same as omitting the field.
-    if (!delegate.hasToken(JsonToken.VALUE_NULL)) {
-      JsonStreamContext message = begins ? delegate.getParsingContext().getParent() : delegate.getParsingContext();
-      unknownFields.ignored(path(message.getParent()), message.getCurrentName());
-    }
-    delegate.skipChildren();
+    JsonStreamContext message = begins ? delegate.getParsingContext().getParent() : delegate.getParsingContext();
     if (begins) {
       within.pop();
     }
+    unknownFields.unknownJsonField(path(message.getParent()), message.getCurrentName(), delegate.hasToken(JsonToken.VALUE_NULL),
+        within.peek().fields().keySet());
+    delegate.skipChildren();
     return this;
   }
 
@@ -112,9 +110,14 @@ final class CheckedParser extends JsonParserDelegate {
     if (place.inArray()) {
       return before + "[" + place.getCurrentIndex() + "]";
     }
-    // A key within a payload or result may be any text of any length.
-    String name = PLAIN_NAME.matcher(place.getCurrentName()).matches() ? place.getCurrentName() : Quoted.text(place.getCurrentName());
-    return before.isEmpty() ? name : before + "." + name;
+    return path(before, place.getCurrentName());
+  }
+
+  /** The path of a field of the message at {@code parent}. */
+  static String path(String parent, String key) {
+    // An unknown name, or a key within a payload or result, may be any string of any length.
+    String name = PLAIN_NAME.matcher(key).matches() ? key : Quoted.text(key);
+    return parent.isEmpty() ? name : parent + "." + name;
   }
 
   private static boolean isSafe(String text) {

@@ -99,6 +99,11 @@ public final class FieldRules {
         .toList();
   }
 
+  /** The names of the top-level fields of an operation's request body. */
+  List<String> bodyFields(String operationId) {
+    return body(operationId).path("properties").propertyStream().map(Map.Entry::getKey).toList();
+  }
+
   /** The refusal for a query or path parameter that is not of its type. */
   public ApiException explainParameter(String name, UriInfo uri) {
     JsonNode schema = contract.operations().stream()

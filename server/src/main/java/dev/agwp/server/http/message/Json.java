@@ -37,7 +37,7 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 
-/** How this server reads and writes JSON: strict about what is malformed, deaf to fields it does not know. */
+/** How this server reads and writes JSON: strict about what is malformed. */
 public final class Json {
   /** Deep enough for a payload of {@link JsonObject#DEPTH_MAX} inside a batch; deeper documents are refused unread. */
   private static final int DOCUMENT_DEPTH_MAX = JsonObject.DEPTH_MAX + 4;
@@ -161,7 +161,7 @@ public final class Json {
         .addModule(new BlackbirdModule())
         // A field without a value is left out; a null inside of a payload or result is the caller's and stays.
         .defaultPropertyInclusion(JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
-        // A newer client sends fields this release does not know; that must not break it (contract, wire rules).
+        // UnknownInput decides whether an unknown field of a request is rejected or ignored.
         .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
         .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
         .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)

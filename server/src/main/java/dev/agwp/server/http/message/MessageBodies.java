@@ -67,7 +67,7 @@ public final class MessageBodies implements ReaderInterceptor, MessageBodyReader
       throw new ApiException(INVALID_ARGUMENT, "the body has more than " + FIELDS_MAX + " fields and items; no valid request has that many");
     }
     ((RequestContext) body.getProperty(RequestContext.PROPERTY)).memory().requireToParse(bytes, fields);
-    return read(body.getType(), body.getMediaType(), bytes, IgnoredFields.listener(body));
+    return read(body.getType(), body.getMediaType(), bytes, UnknownInput.listener(body));
   }
 
   @Override
@@ -78,10 +78,10 @@ public final class MessageBodies implements ReaderInterceptor, MessageBodyReader
   @Override
   public Object readFrom(Class<Object> type, Type genericType, Annotation[] annotations, MediaType mediaType,
       MultivaluedMap<String, String> headers, InputStream body) throws IOException {
-    return read(type, mediaType, body.readAllBytes(), IgnoredFields.Listener.NONE);
+    return read(type, mediaType, body.readAllBytes(), UnknownInput.Listener.NONE);
   }
 
-  private Object read(Class<?> type, MediaType mediaType, byte[] bytes, IgnoredFields.Listener unknownFields) throws IOException {
+  private Object read(Class<?> type, MediaType mediaType, byte[] bytes, UnknownInput.Listener unknownFields) throws IOException {
     String schema = type.getSimpleName();
     JsonParser parser = parser(schema, mediaType, bytes);
     if (Format.PROTOBUF.is(mediaType)) {

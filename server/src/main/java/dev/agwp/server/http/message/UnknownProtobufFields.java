@@ -11,18 +11,18 @@ import java.util.function.Supplier;
 final class UnknownProtobufFields {
   private UnknownProtobufFields() {}
 
-  /** Reports the unknown fields of a message that has already been parsed successfully. */
-  static void report(Descriptor type, byte[] message, IgnoredFields.Listener listener) throws IOException {
+  /** Reports the unknown fields of a message. Its known fields must already have been parsed successfully. */
+  static void report(Descriptor type, byte[] message, UnknownInput.Listener listener) throws IOException {
     report(type, CodedInputStream.newInstance(message), () -> "", listener);
   }
 
-  private static void report(Descriptor type, CodedInputStream message, Supplier<String> path, IgnoredFields.Listener listener) throws IOException {
+  private static void report(Descriptor type, CodedInputStream message, Supplier<String> path, UnknownInput.Listener listener) throws IOException {
     int[] occurrences = new int[type.getFields().size()];
     for (int tag = message.readTag(); tag != 0; tag = message.readTag()) {
       int number = WireFormat.getTagFieldNumber(tag);
       FieldDescriptor field = type.findFieldByNumber(number);
       if (field == null) {
-        listener.ignored(path.get(), Integer.toString(number));
+        listener.unknownProtobufField(path.get(), number);
         message.skipField(tag);
       } else if (field.getType() == FieldDescriptor.Type.MESSAGE) {
         int index = occurrences[field.getIndex()]++;

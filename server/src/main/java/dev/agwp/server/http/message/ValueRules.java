@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public record ValueRules(JsonNode schema, boolean required, long least, long most, Pattern pattern, ValueRules items, Map<String, Field> fields) {
   /** Of what the contract does not know. */
-  private static final ValueRules NONE = new ValueRules(MissingNode.getInstance(), false, Long.MIN_VALUE, Long.MAX_VALUE, null, null, Map.of());
+  static final ValueRules NONE = new ValueRules(MissingNode.getInstance(), false, Long.MIN_VALUE, Long.MAX_VALUE, null, null, Map.of());
 
   /** Of a message, from which {@code getter} takes it. */
   record Field(AnnotatedMember getter, ValueRules rules) {}

@@ -55,12 +55,11 @@ function editing(label, { schedule: name, job, ...settings }) {
       // What was left alone is not sent: somebody else may have changed it since.
       const changed = Object.fromEntries(Object.entries(typed).filter(([key, value]) => !name || value !== shown[key]));
       changed.job &&= { ...parse(changed.job) };
-      const stored = await patch(pathOf(schedule), changed).catch((failed) => {
+      await patch(pathOf(schedule), changed).catch((failed) => {
         sent = failed.mayPass ? schedule : sent;
         throw failed;
       });
-      const dropped = Object.keys(changed.job ?? {}).filter((key) => !(key in stored.job));
-      return `Saved ${schedule}.${dropped.length ? ` Ignored job fields: ${dropped.join(', ')}.` : ''}`;
+      return `Saved ${schedule}.`;
     } catch (refused) {
       const again = await ask(label, [h('p', { role: 'alert' }, refused.message), fields({ schedule, ...typed })]);
       return again ? save(again, sent) : '';

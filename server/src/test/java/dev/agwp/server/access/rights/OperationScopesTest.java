@@ -65,7 +65,7 @@ final class OperationScopesTest {
   private static Api.Answer call(Api api, Contract.Operation operation, String jobId) {
     String path = operation.path().replace("{job_id}", jobId).replace("{queue}", "q").replace("{gate_id}", "0".repeat(32))
         .replaceAll("\\{\\w+}", "none");
-    String query = path.matches("/v1/(leases|integrations)") ? "?repo=r" : path.equals("/v1/queue-history") ? "?queues=q"
+    String query = operation.id().matches("list(Leases|Integrations)") ? "?repo=r" : path.equals("/v1/queue-history") ? "?queues=q"
         : path.endsWith("/artifacts/content") ? "?name=a" : "";
     BodyPublisher body = operation.node().has("requestBody") ? BodyPublishers.ofString(example(operation).toString()) : BodyPublishers.noBody();
     return api.send(api.request(path + query).header("Content-Type", "application/json").method(operation.method().toUpperCase(), body).build());

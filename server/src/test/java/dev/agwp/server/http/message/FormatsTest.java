@@ -114,9 +114,7 @@ final class FormatsTest {
         continue;
       }
       String path = read.path().replace("{job_id}", jobId).replace("{integration_id}", integrationId).replace("{job_change_id}", changeId)
-          .replace("{gate_id}", gateId).replaceAll("\\{\\w+}", "q")
-          // Which the lists of a repo need, and no other minds.
-          + "?repo=r&queues=q&name=a";
+          .replace("{gate_id}", gateId).replaceAll("\\{\\w+}", "q") + requiredQuery(read);
       String named = message.isEmpty() ? ofComponent : message;
       JsonNode inJson = served.get(path).json();
       Api.Answer inProtobuf = served.send(served.request(path).header("Accept", PROTOBUF).GET().build());
@@ -124,6 +122,15 @@ final class FormatsTest {
       assertThat(JSON.readTree(json(named.substring(named.lastIndexOf('/') + 1), inProtobuf.http().body()).toString())).as(read.id())
           .isEqualTo(inJson);
     }
+  }
+
+  private static String requiredQuery(Contract.Operation read) {
+    return switch (read.id()) {
+      case "listLeases", "listIntegrations" -> "?repo=r";
+      case "getQueueHistory" -> "?queues=q";
+      case "getJobArtifact" -> "?name=a";
+      default -> "";
+    };
   }
 
   private static ObjectNode asked(String method, String path, String message) throws MalformedMessage {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
+/** The report to a client that declares a newer contract, or that sends Protobuf. */
 final class IgnoredFieldsTest {
   private static final String HEADER = "Agwp-Ignored-Fields";
   private static final TestDatabase DATABASE = TestDatabase.sqlite();
@@ -30,46 +31,46 @@ final class IgnoredFieldsTest {
 
   @Test
   void unknown_fields_are_named_by_their_path() {
-    Api.Answer response = api.post("/v1/jobs/batch?dry_run=true", """
+    Api.Answer response = post("/v1/jobs/batch?dry_run=true", """
         {"depends_on": ["a", {"b": 1}],
          "jobs": [{"queue": "q", "timezone": "UTC", "priority": 3}, {"retry": {"max": 1}, "queue": "q", "payload": {"x": 1}}]}""");
 
     assertThat(response.ok().at("/jobs/0/priority").asInt()).isEqualTo(3);
-    assertThat(response.header(HEADER)).isEqualTo("depends_on, jobs[0].timezone, jobs[1].retry, dry_run");
+    assertThat(response.header(HEADER)).isEqualTo("dry_run, depends_on, jobs[0].timezone, jobs[1].retry");
   }
 
   @Test
   void header_is_absent_if_nothing_is_ignored() {
-    assertThat(api.post("/v1/jobs", "{\"queue\": \"q\", \"payload\": {\"a\": {\"b\": [1]}}, \"unset\": null}").header(HEADER)).isNull();
-    assertThat(api.get("/v1/jobs?queue=q&page_size=1").header(HEADER)).isNull();
-    assertThat(api.get("/healthz?probe=1").header(HEADER)).isNull();
+    assertThat(post("/v1/jobs", "{\"queue\": \"q\", \"payload\": {\"a\": {\"b\": [1]}}, \"unset\": null}").header(HEADER)).isNull();
+    assertThat(get("/v1/jobs?queue=q&page_size=1").header(HEADER)).isNull();
+    assertThat(get("/healthz?probe=1").header(HEADER)).isNull();
   }
 
   @Test
   void unknown_parameters_are_named_once() {
-    assertThat(api.get("/v1/jobs?status=dead&queue=q&limit=1&status=queued").header(HEADER)).isEqualTo("limit, status");
+    assertThat(get("/v1/jobs?status=dead&queue=q&limit=1&status=queued").header(HEADER)).isEqualTo("limit, status");
   }
 
   @Test
   void errors_have_the_header() {
-    Api.Answer misspelled = api.post("/v1/jobs", "{\"qeue\": \"q\"}");
+    Api.Answer misspelled = post("/v1/jobs", "{\"qeue\": \"q\"}");
 
     misspelled.refused(400, "invalid_argument");
     assertThat(misspelled.header(HEADER)).isEqualTo("qeue");
-    assertThat(api.post("/v1/jobs", "{\"qeue\": \"q\", \"priority\": \"high\"}").header(HEADER)).isEqualTo("qeue");
-    assertThat(api.get("/v1/jobs/missing?verbose").header(HEADER)).isEqualTo("verbose");
+    assertThat(post("/v1/jobs", "{\"qeue\": \"q\", \"priority\": \"high\"}").header(HEADER)).isEqualTo("qeue");
+    assertThat(get("/v1/jobs/missing?verbose").header(HEADER)).isEqualTo("verbose");
   }
 
   @Test
   void long_polls_have_the_header() {
-    assertThat(api.post("/v1/jobs/claim", "{\"queues\": [\"empty\"], \"worker\": \"w\", \"wait_seconds\": 1, \"lease\": 5}").header(HEADER))
+    assertThat(post("/v1/jobs/claim", "{\"queues\": [\"empty\"], \"worker\": \"w\", \"wait_seconds\": 1, \"lease\": 5}").header(HEADER))
         .isEqualTo("lease");
   }
 
   @Test
   void special_characters_are_percent_encoded() {
-    assertThat(api.post("/v1/jobs?x%0Ay=1", "{\"queue\": \"q\", \"a, b\\r\\n\": 1, \"größe\": 1, \"\": 1}").header(HEADER))
-        .isEqualTo("a%2C%20b%0D%0A, gr%C3%B6%C3%9Fe, \"\", x%0Ay");
+    assertThat(post("/v1/jobs?x%0Ay=1", "{\"queue\": \"q\", \"a, b\\r\\n\": 1, \"größe\": 1, \"\": 1}").header(HEADER))
+        .isEqualTo("x%0Ay, a%2C%20b%0D%0A, gr%C3%B6%C3%9Fe, \"\"");
   }
 
   @Test
@@ -82,8 +83,17 @@ final class IgnoredFieldsTest {
     assertThat(ignoredIn(wide)).hasSizeLessThanOrEqualTo(1024).startsWith("0%C3%BC").endsWith(", ...");
   }
 
+  private static Api.Answer get(String path) {
+    return api.send(api.request(path).header("Agwp-Contract", "99.0.0").build());
+  }
+
+  private static Api.Answer post(String path, String json) {
+    return api.send(api.request(path).header("Agwp-Contract", "99.0.0").header("Content-Type", "application/json")
+        .POST(BodyPublishers.ofString(json)).build());
+  }
+
   private static String ignoredIn(String fields) {
-    return api.post("/v1/jobs", "{\"queue\": \"q\", " + fields + "}").header(HEADER);
+    return post("/v1/jobs", "{\"queue\": \"q\", " + fields + "}").header(HEADER);
   }
 
   @Test

@@ -11,6 +11,7 @@ import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.spec.Contract;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -144,7 +145,7 @@ final class ValidationTableTest {
 
   @Test
   void a_field_that_this_release_does_not_know_may_hold_what_a_known_one_may_not() {
-    api.post("/v1/jobs", """
+    enqueueAsNewerClient("""
         {"queue": "later", "later": [null, "\\u0000", {"priority": 0.5}], "later_still": "\\ud800"}""").ok();
   }
 
@@ -305,7 +306,7 @@ final class ValidationTableTest {
 
   @Test
   void what_a_later_client_sends_more_is_ignored() throws IOException {
-    Api.Answer answer = api.post("/v1/jobs", "{\"queue\": \"later\", \"attempts\": 9, \"state\": \"dead\", "
+    Api.Answer answer = enqueueAsNewerClient("{\"queue\": \"later\", \"attempts\": 9, \"state\": \"dead\", "
         + "\"fencing_token\": {\"deep\": [1]}, \"priority\": null, \"payload\": null}");
 
     assertThat(answer.status()).isEqualTo(201);
@@ -317,6 +318,11 @@ final class ValidationTableTest {
   void whole_numbers_may_be_written_with_a_point_or_an_exponent() {
     assertThat(api.post("/v1/jobs", "{\"queue\": \"n\", \"priority\": 1.0, \"max_attempts\": 1e3}").ok().get("max_attempts").asInt())
         .isEqualTo(1000);
+  }
+
+  private static Api.Answer enqueueAsNewerClient(String json) {
+    return api.send(api.request("/v1/jobs").header("Agwp-Contract", "99.0.0").header("Content-Type", "application/json")
+        .POST(BodyPublishers.ofString(json)).build());
   }
 
   private static void assertRefusedWhole(byte[] body) {

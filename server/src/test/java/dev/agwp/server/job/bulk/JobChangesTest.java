@@ -192,7 +192,7 @@ final class JobChangesTest {
         .contains("other changes accept neither");
     assertThat(begin(api, "move", "\"queue\": \"q\"").json().get("detail").asText()).contains("move requires priority or run_at");
     assertThat(begin(api, "retry", "\"state\": \"queued\"").json().get("detail").asText()).startsWith("state must be one of dead, cancelled");
-    assertThat(begin(api, "cancel", "\"queue\": \"q\"", "\"label\": \"x\"").json().get("detail").asText()).contains("has no field \"label\"");
+    assertThat(begin(api, "cancel", "\"queue\": \"q\"", "\"label\": \"x\"").json().get("detail").asText()).startsWith("label is not a known field");
     begin(api, "explode", "\"queue\": \"q\"").refused(400, "invalid_argument");
 
     Api some = api.as(database.aToken("ci", new NamePatterns(List.of("mine")), Scope.OPERATE, Scope.READ));

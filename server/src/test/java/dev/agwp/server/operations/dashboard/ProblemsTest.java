@@ -170,7 +170,7 @@ final class ProblemsTest {
 
   @Test
   void leases_page_does_not_deny_a_lease_that_is_older_than_the_latest_events() throws IOException {
-    api.post("/v1/leases", "{\"repo\": \"acme/site\", \"paths\": [\"docs/\"], \"holder\": \"alice\", \"lease_seconds\": 3600}").ok();
+    api.post("/v1/leases", "{\"repo\": \"acme/site\", \"paths\": [\"docs/\"], \"holder\": \"alice\", \"ttl_seconds\": 3600}").ok();
     for (int i = 0; i < 3; i++) {
       api.post("/v1/jobs/batch", "{\"jobs\": [" + "{\"queue\": \"q\"}, ".repeat(999) + "{\"queue\": \"q\"}]}").ok();
     }
