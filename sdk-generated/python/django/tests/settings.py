@@ -7,7 +7,7 @@ TIME_ZONE = "Asia/Tokyo"
 DATABASES = {
     # Django would keep this connection for ever, even after it has broken.
     "default": {"ENGINE": "django.db.backends.postgresql", "NAME": os.environ["PGDATABASE"], "CONN_MAX_AGE": None},
-    "sqlite": {"ENGINE": "django.db.backends.sqlite3", "NAME": "application.db"},
+    "sqlite": {"ENGINE": "django.db.backends.sqlite3", "NAME": "application.db", "OPTIONS": {"transaction_mode": "IMMEDIATE"}},
 }
 
 

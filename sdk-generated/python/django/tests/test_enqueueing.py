@@ -11,7 +11,7 @@ from agwp.django import TaskAborted
 from django.core import checks
 from django.core.exceptions import ImproperlyConfigured
 from django.core.management import call_command
-from django.db import transaction
+from django.db import connections, transaction
 from django.tasks import default_task_backend, task
 from django.tasks.exceptions import InvalidTask, TaskResultDoesNotExist
 from django.tasks.signals import task_enqueued
@@ -119,6 +119,19 @@ class SettingsTest(unittest.TestCase):
         for options in ({"SERVER": "nowhere"}, {"CLIENT": {"tokn": "a"}}, {"JOB_DEFAULTS": {"max_attempts": 0}}, {"OUTBOX_DATABASE": "missing"}):
             with self.subTest(options), override_settings(TASKS={"default": backend(**options)}):
                 self.assertEqual(["agwp.E001"], [message.id for message in checks.run_checks()])
+
+    def test_sqlite_outbox_requires_immediate_transactions(self):
+        settings = connections["sqlite"].settings_dict
+        for options in ({}, {"transaction_mode": None}, {"transaction_mode": "DEFERRED"}):
+            with self.subTest(options), mock.patch.dict(settings, OPTIONS=options):
+                messages = checks.run_checks()
+                self.assertEqual(["agwp.E001"], [message.id for message in messages])
+                self.assertIn("DATABASES['sqlite']['OPTIONS']['transaction_mode'] = 'IMMEDIATE'", messages[0].msg)
+                with override_settings(TASKS={"default": backend(OUTBOX_DATABASE="default")}):
+                    self.assertEqual([], checks.run_checks())
+        for mode in ("immediate", "EXCLUSIVE"):
+            with self.subTest(mode), mock.patch.dict(settings, OPTIONS={"transaction_mode": mode}):
+                self.assertEqual([], checks.run_checks())
 
     def test_token_and_ca_file_default_to_the_environment(self):
         # System checks build the client, but send no request.

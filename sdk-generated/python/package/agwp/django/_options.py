@@ -59,11 +59,22 @@ class Options:
                 problems.append("OUTBOX_DATABASE requires 'agwp.django.outbox' in INSTALLED_APPS")
             if self.outbox_database not in connections or connections[self.outbox_database].vendor not in ("postgresql", "sqlite"):
                 problems.append(f"OUTBOX_DATABASE must be the alias of a PostgreSQL or SQLite database, got {self.outbox_database!r}")
+            elif _defers_write_lock(self.outbox_database):
+                problems.append(
+                    "OUTBOX_DATABASE is a SQLite database with deferred transactions, which fail with 'database is locked' when the relay writes; "
+                    f"set DATABASES[{self.outbox_database!r}]['OPTIONS']['transaction_mode'] = 'IMMEDIATE'"
+                )
         return [f"{self._setting}: {problem}" for problem in problems]
 
     def _require_known(self, given: dict[str, Any], known: tuple[str, ...]) -> None:
         if unknown := [name for name in given if name not in known]:
             raise ImproperlyConfigured(f"{self._setting}: {unknown[0]!r} is not supported; choose from {', '.join(known)}")
+
+
+def _defers_write_lock(alias: str) -> bool:
+    """A deferred SQLite transaction that has read cannot wait for another writer, whatever its timeout."""
+    mode = connections[alias].settings_dict["OPTIONS"].get("transaction_mode") or "DEFERRED"
+    return connections[alias].vendor == "sqlite" and mode.upper() == "DEFERRED"
 
 
 @cache

@@ -1,10 +1,6 @@
 package dev.agwp.server.relay;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.cli.Table;
 import dev.agwp.server.remote.CallFailed;
@@ -17,51 +13,47 @@ import java.util.Set;
 
 /** Enqueues some outbox rows in order, and records which were sent and which are invalid. */
 final class Delivery {
-  private static final ObjectReader READER =
-      Server.JSON.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION).with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
   private static final Set<String> ROW_ERRORS = Set.of("invalid_argument", "payload_too_large", "already_exists", "failed_precondition");
-  /** At up to 3 bytes each, these fit into the server's limit of 4 MiB for a request. */
-  private static final int MAX_BATCH_CHARS = 1024 * 1024;
+  private static final int MAX_BATCH_BYTES = 1024 * 1024;
 
   private final Server server;
   private final Set<String> knownFields;
-  private final List<String> sentIds = new ArrayList<>();
-  private final Map<String, String> errors = new LinkedHashMap<>();
+  private final List<OutboxRow> sent = new ArrayList<>();
+  private final Map<OutboxRow, String> errors = new LinkedHashMap<>();
 
-  private record Job(String rowId, ObjectNode request) {}
+  private record Job(OutboxRow row, ObjectNode request) {}
 
   Delivery(Server server, Set<String> knownFields) {
     this.server = server;
     this.knownFields = knownFields;
   }
 
-  List<String> sentIds() {
-    return sentIds;
+  List<OutboxRow> sent() {
+    return sent;
   }
 
-  /** By row ID. */
-  Map<String, String> errors() {
+  Map<OutboxRow, String> errors() {
     return errors;
   }
 
   /** @throws CallFailed for a failure that is not the fault of a row. The results until then remain valid. */
-  void send(List<Outbox.Row> rows) {
+  void send(List<OutboxRow> rows) {
     List<Job> batch = new ArrayList<>();
-    long chars = 0;
-    for (Outbox.Row row : rows) {
+    long bytes = 0;
+    for (OutboxRow row : rows) {
       Job job;
       try {
-        job = new Job(row.id(), parse(row));
+        job = new Job(row, row.toRequest(knownFields));
       } catch (IllegalArgumentException invalid) {
-        errors.put(row.id(), Table.printable(String.valueOf(invalid.getMessage())));
+        errors.put(row, Table.printable(String.valueOf(invalid.getMessage())));
         continue;
       }
       // Names refer to other jobs of a batch, and a row must not depend on how the relay groups rows.
       boolean alone = job.request().has("name") || job.request().has("after");
-      chars += row.request().length();
-      if (alone || chars > MAX_BATCH_CHARS) {
+      bytes += row.bytes();
+      if (alone || bytes > MAX_BATCH_BYTES) {
         flush(batch);
-        chars = row.request().length();
+        bytes = row.bytes();
       }
       batch.add(job);
       if (alone) {
@@ -69,22 +61,6 @@ final class Delivery {
       }
     }
     flush(batch);
-  }
-
-  private ObjectNode parse(Outbox.Row row) {
-    try {
-      if (!(READER.readTree(String.valueOf(row.request())) instanceof ObjectNode request)) {
-        throw new IllegalArgumentException("request must be a JSON object");
-      }
-      request.fieldNames().forEachRemaining(field -> {
-        if (!knownFields.contains(field)) {
-          throw new IllegalArgumentException("request has the unknown field " + field);
-        }
-      });
-      return request.hasNonNull("request_id") ? request : request.put("request_id", row.id());
-    } catch (JsonProcessingException malformed) {
-      throw new IllegalArgumentException("request is not valid JSON: " + malformed.getOriginalMessage(), malformed);
-    }
   }
 
   private void flush(List<Job> batch) {
@@ -98,7 +74,7 @@ final class Delivery {
   private void enqueue(List<Job> jobs) {
     try {
       post(jobs);
-      jobs.forEach(job -> sentIds.add(job.rowId()));
+      jobs.forEach(job -> sent.add(job.row()));
     } catch (CallFailed failed) {
       JsonNode problem = failed.problem();
       if (!isRowError(problem)) {
@@ -108,9 +84,9 @@ final class Delivery {
         enqueue(jobs.subList(jobs.size() / 2, jobs.size()));
       } else if (problem.path("reason").asText().equals("removed")) {
         // The job was created, and retention has deleted it since.
-        sentIds.add(jobs.get(0).rowId());
+        sent.add(jobs.get(0).row());
       } else {
-        errors.put(jobs.get(0).rowId(), Table.printable(problem.path("detail").asText()));
+        errors.put(jobs.get(0).row(), Table.printable(problem.path("detail").asText()));
       }
     }
   }

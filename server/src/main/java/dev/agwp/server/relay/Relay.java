@@ -71,15 +71,15 @@ final class Relay {
 
   /** Returns false if the outbox was empty. */
   private boolean sendBatch(Outbox outbox) throws SQLException {
-    List<Outbox.Row> rows = outbox.take();
+    List<OutboxRow> rows = outbox.take();
     metrics.read(rows);
     Delivery delivery = new Delivery(server, knownFields);
     try {
       delivery.send(rows);
     } finally {
-      outbox.settle(delivery.sentIds(), delivery.errors());
+      outbox.settle(delivery.sent(), delivery.errors());
       metrics.settled(delivery);
-      delivery.errors().forEach((id, error) -> log.println("Row " + id + " is set aside: " + error));
+      delivery.errors().forEach((row, error) -> log.println("Row " + row.id() + " is set aside: " + error));
     }
     return !rows.isEmpty();
   }

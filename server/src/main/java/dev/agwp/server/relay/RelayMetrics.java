@@ -28,12 +28,12 @@ final class RelayMetrics {
         .description("Age of the oldest unsent row, or the time since the outbox was last found empty").register(registry);
   }
 
-  void read(List<Outbox.Row> unsent) {
-    caughtUpNanos = System.nanoTime() - (long) (unsent.stream().mapToDouble(Outbox.Row::ageSeconds).max().orElse(0) * NANOS_PER_SECOND);
+  void read(List<OutboxRow> unsent) {
+    caughtUpNanos = System.nanoTime() - (long) (unsent.stream().mapToDouble(OutboxRow::ageSeconds).max().orElse(0) * NANOS_PER_SECOND);
   }
 
   void settled(Delivery delivery) {
-    sent.increment(delivery.sentIds().size());
+    sent.increment(delivery.sent().size());
     rejected.increment(delivery.errors().size());
   }
 
