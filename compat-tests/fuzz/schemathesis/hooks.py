@@ -1,5 +1,6 @@
 """What schemathesis cannot read from the contract: its words, and how to come by a job that is held. See ../README.md."""
 
+import hashlib
 import itertools
 import os
 import uuid
@@ -125,7 +126,8 @@ def upload_first_chunk(case):
 
 def a_job_with_an_artifact():
     job_id = a_job_held_by({"worker": "w"})
-    call(f"jobs/{job_id}/artifacts", {"worker": "w", "fencing_token": 1, "name": "a", "offset": 0, "data": "YQ==", "digest": "sha256:" + "0" * 64})
+    digest = "sha256:" + hashlib.sha256(b"a").hexdigest()
+    call(f"jobs/{job_id}/artifacts", {"worker": "w", "fencing_token": 1, "name": "a", "offset": 0, "data": "YQ==", "digest": digest})
     return job_id
 
 

@@ -30,6 +30,7 @@ RULES_IN_WORDS = [
     (r"attestation\.body must not be empty", "The attestation content, 1 byte to 1 MiB"),
     (r"^data must not be empty", "The output, 1 byte to 1 MiB"),
     (r"^name must (be a relative path|not contain a backslash|have at most)", "Backslashes, control characters, a drive letter"),
+    (r"^digest must be the SHA-256", "The SHA-256 of the whole file"),
     (r"has no passed dependency", "no passed dependency has this artifact"),
     (r"^checks\[\d+\]\.(name must be unique|after must name|input_digest is required)", "two checks have the same name, `after` names no earlier"),
     (r"^the request has no field", "changeJobs rejects unknown JSON fields"),

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.attestation.Sha256;
 import dev.agwp.compat.Operation;
 import dev.agwp.compat.Plain;
 import dev.agwp.sdk.testing.HostedServer;
@@ -159,7 +160,7 @@ final class Stage {
     String address = "/v1/jobs/" + job.get("job_id").asText();
     for (String name : List.of(ARTIFACT, "second")) {
       plain.post(address + "/artifacts", ofWorker().put("fencing_token", 1).put("name", name).put("offset", 0).put("data", NOT_UTF_8)
-          .put("executable", true).put("kind", "junit").put("digest", "sha256:" + HEX));
+          .put("executable", true).put("kind", "junit").put("digest", Sha256.of(NOT_UTF_8)));
     }
     if (operation.id().contains("Dependency")) {
       plain.post(address + "/complete", ofWorker().put("outcome", "passed"));
@@ -169,6 +170,9 @@ final class Stage {
     }
     jobs.set(0, Map.of("job_id", job.get("job_id"), "fencing_token", job.get("attempts")));
     values.put("name", NODES.textNode(ARTIFACT));
+    byte[] upload = "content".getBytes(StandardCharsets.UTF_8);
+    values.put("AppendJobArtifactRequest.data", NODES.textNode(Base64.getEncoder().encodeToString(upload)));
+    values.put("AppendJobArtifactRequest.digest", NODES.textNode(Sha256.of(upload)));
     values.put("GetDependencyArtifactRequest.name", NODES.textNode(ARTIFACT));
     values.put("offset", NODES.numberNode(operation.id().startsWith("append") ? 0 : 2));
     values.put("ListDependencyArtifactsRequest.page_token", NODES.textNode(Base64.getUrlEncoder().withoutPadding()

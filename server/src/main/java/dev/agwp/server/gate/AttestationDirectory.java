@@ -1,11 +1,14 @@
 package dev.agwp.server.gate;
 
+import dev.agwp.attestation.AttestationDocument;
+import dev.agwp.attestation.MalformedAttestation;
 import dev.agwp.server.cli.InvalidInputException;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -25,17 +28,34 @@ public final class AttestationDirectory {
     }
   }
 
-  /** Writes the attestations, and returns the file of each check. */
+  /**
+   * Writes the attestations, and returns the file of each check.
+   *
+   * @throws IOException also if a file of the same name exists and is not an attestation
+   */
   public Map<String, String> save(Map<String, byte[]> attestations) throws IOException {
     Map<String, String> files = new LinkedHashMap<>();
     for (Map.Entry<String, byte[]> attestation : attestations.entrySet()) {
       // Windows and CI artifact stores reject a colon in a file name.
       Path file = directory.resolve(attestation.getKey().replace(":", "%3A") + ".json");
+      if (Files.isRegularFile(file) && !isReplaceable(Files.readAllBytes(file), attestation.getValue())) {
+        throw new IOException(file + ": the file exists and is not an in-toto attestation. Move it, or specify another --attestations directory");
+      }
       try (OutputStream out = new FileOutputStream(file.toFile())) {
         out.write(attestation.getValue());
       }
       files.put(attestation.getKey(), file.toString());
     }
     return files;
+  }
+
+  /** A gate that runs again replaces the attestations of its earlier run. */
+  private static boolean isReplaceable(byte[] existing, byte[] attestation) {
+    try {
+      AttestationDocument.parse(existing);
+      return true;
+    } catch (MalformedAttestation otherContent) {
+      return existing.length == 0 || Arrays.equals(existing, attestation);
+    }
   }
 }

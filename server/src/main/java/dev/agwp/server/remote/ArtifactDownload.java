@@ -5,6 +5,10 @@ import dev.agwp.attestation.Sha256;
 import dev.agwp.server.cli.Table;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
@@ -47,7 +51,18 @@ final class ArtifactDownload {
     }
     if (!Sha256.written(sha256.digest()).equals(artifact.path("digest").asText())) {
       throw new CallFailed(200, Table.printable("The artifact " + name + " of job " + jobId
-          + " does not match its digest. Its worker reported a wrong digest, or a new attempt has replaced the file."));
+          + " does not match its digest. A new attempt has replaced the file, or the file is damaged."));
+    }
+  }
+
+  /** Returns whether the path is a regular file with the artifact's content. */
+  static boolean isCopy(Path file, JsonNode artifact) throws IOException {
+    if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || Files.size(file) != artifact.path("size").asLong()) {
+      return false;
+    }
+    try (DigestInputStream content = new DigestInputStream(Files.newInputStream(file), sha256())) {
+      content.transferTo(OutputStream.nullOutputStream());
+      return Sha256.written(content.getMessageDigest().digest()).equals(artifact.path("digest").asText());
     }
   }
 

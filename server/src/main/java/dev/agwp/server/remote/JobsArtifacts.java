@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code agwp jobs artifacts}. */
-@Command(name = "artifacts", description = "Downloads the artifacts of a job's latest attempt, and checks their digests. Replaces existing files.")
+@Command(name = "artifacts", description = "Downloads the artifacts of a job's latest attempt, and checks their digests.")
 @SuppressWarnings("NullAway.Init") // picocli sets the fields.
 final class JobsArtifacts extends RemoteCommand {
   private static final int OUTPUT_LOST = 74;
@@ -31,6 +32,9 @@ final class JobsArtifacts extends RemoteCommand {
   @Option(names = {"-o", "--output"}, paramLabel = "DIR", defaultValue = ".",
       description = "Directory to write to, created if necessary (default: the current directory).")
   private Path directory;
+
+  @Option(names = "--overwrite", description = "Replace existing files with other content (default: download nothing, and exit with 1).")
+  private boolean overwrite;
 
   @Option(names = "--list", description = "List the artifacts, and download nothing.")
   private boolean listOnly;
@@ -59,19 +63,37 @@ final class JobsArtifacts extends RemoteCommand {
       err().println("Job " + id + " has no artifacts.");
       return NOT_DONE;
     }
-    for (JsonNode artifact : selected) {
-      String name = artifact.path("name").asText();
-      try {
-        download(server, artifact, name);
-      } catch (IOException unwritable) {
-        // The message of a FileSystemException can be just the path.
-        String why = unwritable instanceof FileSystemException ? unwritable.toString().replace("java.nio.file.", "") : unwritable.getMessage();
-        err().println(Table.printable("Cannot write " + name + " to " + directory + ": " + why));
-        return OUTPUT_LOST;
+    try {
+      if (!overwrite && reportConflicts(selected)) {
+        return NOT_DONE;
       }
-      out().println(json ? Server.text(artifact) : Table.printable(directory.resolve(name).normalize().toString()));
+      for (JsonNode artifact : selected) {
+        Path file = download(server, artifact);
+        out().println(json ? Server.text(artifact) : Table.printable(file.normalize().toString()));
+      }
+      return DONE;
+    } catch (IOException unwritable) {
+      // The message of a FileSystemException can be just the path.
+      String why = unwritable instanceof FileSystemException ? unwritable.toString().replace("java.nio.file.", "") : unwritable.getMessage();
+      err().println(Table.printable("Cannot write to " + directory + ": " + why));
+      return OUTPUT_LOST;
     }
-    return DONE;
+  }
+
+  /** Returns whether any artifact would replace something else. Checking all of them first avoids a mix of old and new files. */
+  private boolean reportConflicts(List<JsonNode> artifacts) throws IOException {
+    boolean found = false;
+    for (JsonNode artifact : artifacts) {
+      Path file = SafeFiles.resolve(directory, artifact.path("name").asText());
+      if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !ArtifactDownload.isCopy(file, artifact)) {
+        err().println(Table.printable(file.normalize() + " exists and differs from the artifact."));
+        found = true;
+      }
+    }
+    if (found) {
+      err().println("Nothing was downloaded. Specify another --output, or replace these files with --overwrite.");
+    }
+    return found;
   }
 
   private static boolean matches(JsonNode artifact, String fileOrDirectory) {
@@ -92,23 +114,31 @@ final class JobsArtifacts extends RemoteCommand {
     }
   }
 
-  /** A file gets its name only after its digest is checked, so a failed download neither looks complete nor destroys an existing file. */
-  private void download(Server server, JsonNode artifact, String name) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      Files.createDirectories(directory);
+  private Path download(Server server, JsonNode artifact) throws IOException {
+    Path file = SafeFiles.resolve(directory, artifact.path("name").asText());
+    if (overwrite || !ArtifactDownload.isCopy(file, artifact)) {
+      write(server, artifact, file);
     }
+    if (artifact.path("executable").asBoolean() && !file.toFile().setExecutable(true, false)) {
+      err().println("Warning: cannot make " + Table.printable(artifact.path("name").asText()) + " executable.");
+    }
+    return file;
+  }
+
+  /** A file gets its name only after its digest is checked, so a failed download neither looks complete nor destroys an existing file. */
+  private void write(Server server, JsonNode artifact, Path file) throws IOException {
     String draftName = ".agwp-" + UUID.randomUUID() + ".tmp";
     Path draft = directory.resolve(draftName);
     try {
-      try (OutputStream file = SafeFiles.create(directory, draftName)) {
-        ArtifactDownload.copy(path -> retries.get(server, path), artifact, file);
+      try (OutputStream content = SafeFiles.create(directory, draftName)) {
+        ArtifactDownload.copy(path -> retries.get(server, path), artifact, content);
       }
-      if (artifact.path("executable").asBoolean() && !draft.toFile().setExecutable(true, false)) {
-        err().println("Warning: cannot make " + Table.printable(name) + " executable.");
+      SafeFiles.createParents(file);
+      if (overwrite) {
+        Files.move(draft, file, StandardCopyOption.REPLACE_EXISTING);
+      } else {
+        Files.move(draft, file);
       }
-      // This checks the name, and creates the parent directories without following links.
-      SafeFiles.create(directory, name).close();
-      Files.move(draft, directory.resolve(name), StandardCopyOption.REPLACE_EXISTING);
     } finally {
       Files.deleteIfExists(draft);
     }

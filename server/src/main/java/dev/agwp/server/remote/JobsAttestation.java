@@ -5,7 +5,9 @@ import dev.agwp.attestation.Sha256;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -23,6 +25,9 @@ final class JobsAttestation extends RemoteCommand {
   @Option(names = {"-o", "--output"}, paramLabel = "FILE", description = "Write to this file (default: standard output).")
   private Optional<Path> output = Optional.empty();
 
+  @Option(names = "--overwrite", description = "Replace an existing --output file with other content (default: keep it, and exit with 1).")
+  private boolean overwrite;
+
   @Override
   protected int run(Server server) {
     id = ShortIds.job(server, id);
@@ -38,13 +43,25 @@ final class JobsAttestation extends RemoteCommand {
       System.out.flush();
       return DONE;
     }
-    try (OutputStream file = new FileOutputStream(output.get().toFile())) {
-      file.write(attestation.get());
+    try {
+      if (!overwrite && hasOtherContent(output.get(), attestation.get())) {
+        err().println(output.get() + " exists and differs from the attestation. Specify another --output, or replace it with --overwrite.");
+        return NOT_DONE;
+      }
+      try (OutputStream file = new FileOutputStream(output.get().toFile())) {
+        file.write(attestation.get());
+      }
       return DONE;
     } catch (IOException unwritable) {
       err().println("Cannot write --output: " + unwritable.getMessage());
       return OUTPUT_LOST;
     }
+  }
+
+  /** An empty file, as mktemp creates, has nothing to lose. */
+  private static boolean hasOtherContent(Path file, byte[] content) throws IOException {
+    long size = Files.isRegularFile(file) ? Files.size(file) : 0;
+    return size > 0 && (size != content.length || !Arrays.equals(Files.readAllBytes(file), content));
   }
 
   /**

@@ -62,11 +62,33 @@ final class JobsArtifactsTest {
   }
 
   @Test
-  void a_wrong_digest_leaves_the_existing_file() throws IOException {
-    job.finish("f", 0, "forged", "genuine").ok();
-    Files.writeString(Files.createDirectory(out("")).resolve("f"), "mine");
+  void different_files_and_links_are_replaced_only_with_overwrite() throws IOException {
+    Stream.of("a-new", "edited", "link", "same").forEach(name -> job.upload(name, "theirs"));
+    Files.writeString(Files.createDirectory(out("")).resolve("edited"), "my own");
+    Files.writeString(out("same"), "theirs");
+    Files.createSymbolicLink(out("link"), out("missing"));
 
     Ran ran = artifacts();
+
+    assertThat(out("edited")).hasContent("my own");
+    assertThat(out("link")).isSymbolicLink();
+    assertThat(out("a-new")).doesNotExist();
+    assertThat(ran.status()).isOne();
+    assertThat(ran.err()).contains(out("edited").toString(), out("link").toString(), "--overwrite").doesNotContain("same");
+
+    assertThat(artifacts("--overwrite").status()).isZero();
+    assertThat(Stream.of("a-new", "edited", "link", "same")).allSatisfy(name -> assertThat(out(name)).hasContent("theirs"));
+    assertThat(out("missing")).doesNotExist();
+    assertThat(artifacts().out().lines()).hasSize(4);
+  }
+
+  @Test
+  void a_wrong_digest_leaves_the_existing_file() throws IOException {
+    job.upload("f", "content");
+    database.change("update job_artifact set digest = 'sha256:" + "0".repeat(64) + "'");
+    Files.writeString(Files.createDirectory(out("")).resolve("f"), "mine");
+
+    Ran ran = artifacts("--overwrite");
 
     assertThat(ran.status()).isOne();
     assertThat(ran.err()).contains("does not match its digest");

@@ -20,6 +20,26 @@ public final class SafeFiles {
    * @throws IOException if the name is not that of an artifact, or a parent is not a real directory
    */
   public static OutputStream create(Path root, String name) throws IOException {
+    Path file = resolve(root, name);
+    createParents(file);
+    Files.deleteIfExists(file);
+    return Files.newOutputStream(file, StandardOpenOption.CREATE_NEW);
+  }
+
+  /** Creates the missing parents of a path from {@link #resolve}. */
+  public static void createParents(Path file) throws IOException {
+    Path parent = file.getParent();
+    if (parent != null && !Files.isDirectory(parent)) {
+      Files.createDirectories(parent);
+    }
+  }
+
+  /**
+   * Returns the path of a file below the root, and creates nothing.
+   *
+   * @throws IOException if the name is not that of an artifact, or an existing parent is not a real directory
+   */
+  public static Path resolve(Path root, String name) throws IOException {
     Optional<String> problem = ArtifactName.problem(name);
     if (problem.isPresent()) {
       throw new IOException("an artifact's name " + problem.get());
@@ -33,13 +53,10 @@ public final class SafeFiles {
     Path directory = root;
     for (int i = 0; i < relative.getNameCount() - 1; i++) {
       directory = directory.resolve(relative.getName(i));
-      if (!Files.exists(directory, NOFOLLOW_LINKS)) {
-        Files.createDirectory(directory);
-      } else if (!Files.isDirectory(directory, NOFOLLOW_LINKS)) {
+      if (Files.exists(directory, NOFOLLOW_LINKS) && !Files.isDirectory(directory, NOFOLLOW_LINKS)) {
         throw new IOException("cannot write " + name + ", because " + root.relativize(directory) + " is a file or a symbolic link");
       }
     }
-    Files.deleteIfExists(root.resolve(relative));
-    return Files.newOutputStream(root.resolve(relative), StandardOpenOption.CREATE_NEW);
+    return root.resolve(relative);
   }
 }

@@ -43,10 +43,12 @@ public final class ArtifactResource implements ArtifactsApi {
 
   private final Database database;
   private final ArtifactWriter writer;
+  private final UploadHasher hasher;
 
   public ArtifactResource(Database database, ArtifactLimits limits) {
     this.database = database;
     this.writer = new ArtifactWriter(limits);
+    this.hasher = new UploadHasher(database);
   }
 
   @Override
@@ -61,15 +63,25 @@ public final class ArtifactResource implements ArtifactsApi {
     }
     HolderCall call = holderCall(context, jobId, request.getWorker(), request.getFencingToken());
     database.checkRoom(context.deadline());
+    PrefixDigest hashed = request.getOffset() == 0 ? PrefixDigest.EMPTY : hashStored(context, call, request.getName());
     long size = database.inTurn(context.deadline(), tx -> {
       boolean held = LogMapper.of(tx).lockHeldJob(List.of(call)) != null;
       Attempt attempt = latestAttempt(tx, context.caller(), jobId);
       if (!held) {
         throw LostClaim.rejection(tx, call);
       }
-      return writer.append(ArtifactMapper.of(tx), attempt, request, data);
+      return writer.append(ArtifactMapper.of(tx), attempt, request, data, hashed);
     });
     return new AppendJobArtifactResponse().size(size);
+  }
+
+  /** Hashes nothing for a caller that does not hold the job, which the write then rejects. */
+  private PrefixDigest hashStored(RequestContext context, HolderCall call, String name) {
+    Optional<ArtifactRow> stored = database.read(context.deadline(), tx -> {
+      Attempt attempt = latestAttempt(tx, context.caller(), call.jobId());
+      return Optional.ofNullable(ArtifactMapper.of(tx).isHeld(List.of(call)) ? ArtifactMapper.of(tx).find(attempt.jobSeq(), name) : null);
+    });
+    return stored.filter(file -> file.digest() == null).map(file -> hasher.hashStored(context.deadline(), file)).orElse(PrefixDigest.EMPTY);
   }
 
   @Override

@@ -22,8 +22,12 @@ final class ArtifactWriter {
     this.limits = limits;
   }
 
-  /** Stores the part of the data beyond the end of the file, and returns the file's size. The caller must have locked the job. */
-  long append(ArtifactMapper mapper, Attempt attempt, AppendJobArtifactRequest request, byte[] data) {
+  /**
+   * Stores the part of the data beyond the end of the file, and returns the file's size. The caller must have locked the job.
+   *
+   * @param hashed the stored bytes that were hashed before this transaction
+   */
+  long append(ArtifactMapper mapper, Attempt attempt, AppendJobArtifactRequest request, byte[] data, PrefixDigest hashed) {
     ArtifactRow stored = mapper.find(attempt.jobSeq(), request.getName());
     long size = stored == null ? 0 : stored.size();
     long end = request.getOffset() + data.length;
@@ -43,6 +47,10 @@ final class ArtifactWriter {
     Usage usage = mapper.usage(attempt);
     long addedBytes = Math.max(0, end - size);
     checkLimits(usage, stored == null, addedBytes, request.getName());
+    byte[] added = Arrays.copyOfRange(data, data.length - (int) addedBytes, data.length);
+    if (request.getDigest() != null) {
+      checkDigest(request, hashRest(mapper, stored, hashed).plus(added));
+    }
     if (usage.files() == 0) {
       // No operation returns these files, and they would multiply a job's size by its attempts.
       mapper.deleteEarlierChunks(attempt);
@@ -54,9 +62,25 @@ final class ArtifactWriter {
         requireNonNullElse(request.getKind(), stored == null ? ArtifactKind.FILE : stored.kind()).toString());
     mapper.save(file);
     if (addedBytes > 0) {
-      mapper.addChunk(file, new Chunk(size, Arrays.copyOfRange(data, data.length - (int) addedBytes, data.length)));
+      mapper.addChunk(file, new Chunk(size, added));
     }
     return file.size();
+  }
+
+  private static PrefixDigest hashRest(ArtifactMapper mapper, @Nullable ArtifactRow stored, PrefixDigest hashed) {
+    // A prefix is longer than its file if a failover has lost the last chunks.
+    PrefixDigest prefix = stored == null || hashed.size() > stored.size() ? PrefixDigest.EMPTY : hashed;
+    while (stored != null && prefix.size() < stored.size()) {
+      prefix = prefix.plusNextChunk(mapper, stored).orElseThrow();
+    }
+    return prefix;
+  }
+
+  private static void checkDigest(AppendJobArtifactRequest request, PrefixDigest content) {
+    if (!content.finish().equals(request.getDigest())) {
+      throw new ApiException(INVALID_ARGUMENT, "digest must be the SHA-256 of the whole file, but the " + content.size() + " bytes of "
+          + Quoted.text(request.getName()) + " have " + content.finish() + "; correct the digest or the data").at("digest");
+    }
   }
 
   private static void checkIsResend(ArtifactRow finished, long end, @Nullable String digest) {

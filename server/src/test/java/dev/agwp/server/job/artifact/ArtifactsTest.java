@@ -50,6 +50,35 @@ final class ArtifactsTest {
   }
 
   @EveryDatabase
+  void a_digest_that_contradicts_the_content_is_rejected(TestDatabase database) {
+    ArtifactCalls job = ArtifactCalls.ofClaimedJob(database.serve(), "build");
+    job.append("open", 0, "abc").ok();
+
+    assertRejected(database, () -> job.finish("new", 0, "forged", "genuine"), 400, "digest must be the SHA-256");
+    assertRejected(database, () -> job.finish("empty", 0, "", "genuine"), 400, "digest must be the SHA-256");
+    assertRejected(database, () -> job.finish("open", 3, "", "abcdef"), 400, Sha256.of("abc".getBytes(UTF_8)));
+    // The stored bytes count, not the resent ones.
+    assertRejected(database, () -> job.finish("open", 0, "xyzdef", "xyzdef"), 400, "digest must be the SHA-256");
+    assertThat(job.names()).isEmpty();
+
+    job.finish("open", 1, "bcdef", "abcdef").ok();
+    assertThat(job.read("open")).isEqualTo("abcdef");
+  }
+
+  @EveryDatabase
+  void any_server_verifies_the_digest_of_chunks_that_another_received(TestDatabase database) {
+    ArtifactCalls job = ArtifactCalls.ofClaimedJob(database.serve(), "build");
+    String chunk = "x".repeat(MIB);
+    job.append("f", 0, chunk).ok();
+    job.append("f", MIB, chunk).ok();
+    ArtifactCalls elsewhere = new ArtifactCalls(database.serve(), job.jobId(), job.token());
+
+    assertRejected(database, () -> elsewhere.finish("f", 2 * MIB, "end", "end"), 400, "digest must be the SHA-256");
+    elsewhere.append("f", 2 * MIB, "more").ok();
+    job.finish("f", 2 * MIB + 4, "end", chunk + chunk + "moreend").ok();
+  }
+
+  @EveryDatabase
   void any_range_is_read_across_chunks(TestDatabase database) {
     ArtifactCalls job = ArtifactCalls.ofClaimedJob(database.serve(), "build");
     byte[] content = new byte[2 * MIB + 7];

@@ -22,7 +22,8 @@ final class ArtifactsCardTest {
       ArtifactCalls job = ArtifactCalls.ofClaimedJob(api, "build");
       job.upload("<b id=injected>/report.html", page);
       ArtifactCalls forged = ArtifactCalls.ofClaimedJob(api, "forged");
-      forged.finish("f", 0, "forged", "genuine").ok();
+      forged.upload("f", "content");
+      database.change("update job_artifact set digest = 'sha256:" + "0".repeat(64) + "' where name = 'f'");
 
       browser.open(api.base().resolve("/ui#/jobs/" + job.jobId()));
       browser.awaitText("<b id=injected>/report.html");
