@@ -17,9 +17,10 @@ info:
 
     **Attestations.** A completion can carry an attestation in any format, which is stored and returned unchanged. The server
     parses in-toto Statements, bare, in a DSSE envelope or in a Sigstore bundle. A queue's `attestation` setting can require
-    a Statement, or a Statement signed with one of the caller's keys. A required attestation must match its media type, must name the
-    job's `subject` and `subject_digest` where the job has them, and must not name another job, attempt or principal.
-    Other queues accept any attestation and report invalid ones in `attestation_faults`.
+    a Statement, or a Statement signed with one of the caller's keys. A required attestation must match its media type. On every queue, a
+    Statement must name the job's `subject` and `subject_digest` where the job has them, must not name another job, attempt or principal,
+    and must not have a `result` that contradicts the outcome. Queues without a requirement store an attestation that they cannot read as
+    a Statement, and report it in `attestation_faults`.
 
     **File leases.** A client acquires exclusive leases on paths before it changes the files. The change is *integrated*
     (recorded) only if the client still holds every lease that the change relies on. The same call can enqueue a job to validate the change.
@@ -690,9 +691,10 @@ paths:
       summary: Complete a job with an outcome
       description: |
         Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The
-        attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation,
-        the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other
-        queues accept any attestation and report invalid ones in `attestation_faults`.
+        attestation is stored in the same transaction, so a rejected completion stores nothing. Every queue rejects an in-toto Statement
+        that names another subject, job, attempt or principal, or whose predicate has the `result` `FAILED` for the outcome `passed`, or
+        `PASSED` for `failed` (`attestation_mismatch`). An attestation that does not match its media type is rejected if the queue
+        requires attestations, and is otherwise stored and reported in `attestation_faults`.
 
         `fencing_token` makes the call idempotent. Retrying an accepted completion with the same worker, token, outcome and
         attestation returns the stored job and changes nothing.
@@ -4303,8 +4305,8 @@ components:
           allOf:
             - $ref: '#/components/schemas/Attestation'
           description: |
-            The attestation, stored byte for byte in the transaction that completes the job. Its content can cause a rejection only if the
-            queue requires attestations.
+            The attestation, stored byte for byte in the transaction that completes the job. An in-toto Statement that contradicts the
+            completion is rejected. Other content can cause a rejection only if the queue requires attestations.
           x-protobuf-index: 5
         log_url:
           type: string
@@ -4347,7 +4349,7 @@ components:
         A signed or unsigned statement of what was validated. If the queue requires attestations, it must be an in-toto Statement v1 or
         v0.1: bare, in a DSSE envelope or in a Sigstore bundle. It must then be strict UTF-8 JSON without duplicate keys, nested at most 32
         levels deep, with 1 to 64 subjects that each have a digest. An envelope needs 1 to 8 signatures, with a `keyid` of at most 256
-        characters. Other queues accept any bytes.
+        characters. Other queues accept any bytes, except a Statement that contradicts the completion.
       required: [media_type, body]
       properties:
         media_type:
@@ -6206,7 +6208,7 @@ components:
         attestation:
           type: string
           description: |
-            The attestation policy for completions. `none` accepts any attestation or none. `required` needs an in-toto Statement, bare or
+            The attestation policy for completions. `none` requires no attestation. `required` needs an in-toto Statement, bare or
             in a DSSE envelope. `signed` needs a Statement in an envelope with a valid signature from one of the caller's unrevoked keys.
             Later releases may add values.
           x-extensible-enum: [none, required, signed]
@@ -6399,7 +6401,7 @@ components:
         attestation_faults:
           - principal: local
             worker: w2
-            kind: other_subject
+            kind: malformed
             completions: 3
             last_at: '2026-12-01T10:00:31.000Z'
 
@@ -6460,9 +6462,8 @@ components:
           description: |
             Why a queue that requires attestations would reject the attestation: `malformed` (it does not match its media type),
             `over_limit` (it exceeds a parsing limit; see Attestation), `not_a_statement` (another media type, or a DSSE envelope or
-            Sigstore bundle with other content), `old_statement` (a Statement v0.1, only in stored counts), or `other_job`,
-            `other_principal`, `other_subject` or `other_attempt` (that value does not match the completion). A completion with several
-            defects is counted under each.
+            Sigstore bundle with other content). These occur only in counts that an earlier release stored: `old_statement` (a Statement
+            v0.1), and `other_job`, `other_principal`, `other_subject` or `other_attempt` (that value did not match the completion).
             Later releases may add values.
           x-extensible-enum:
             - malformed
@@ -6501,7 +6502,7 @@ components:
       example:
         principal: local
         worker: w2
-        kind: other_subject
+        kind: malformed
         completions: 3
         last_at: '2026-12-01T10:00:31.000Z'
 
@@ -7742,7 +7743,7 @@ components:
           description: |
             Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For
             `job_completed`, the attestation's defects as AttestationFaults kinds, for example
-            `attestation_faults=other_job,other_subject`. For `job_enqueued`, the job's `subject`, as `subject=gitCommit:<hex>`.
+            `attestation_faults=malformed`. For `job_enqueued`, the job's `subject`, as `subject=gitCommit:<hex>`.
             For `job_step_saved`, the step, as `step=export revision=0 children=3`.
           x-protobuf-index: 16
           x-since: 1.4.0
@@ -8422,7 +8423,8 @@ components:
 
             For completions by the holder: `attestation_required` (a required in-toto Statement is missing),
             `attestation_unsigned` (the queue requires a signature), `attestation_invalid` (no signature verifies with the caller's keys)
-            and `attestation_mismatch` (a required attestation names another subject, job, attempt or principal).
+            and `attestation_mismatch` (a Statement names another subject, job, attempt or principal, or its result contradicts the
+            outcome).
 
             For file leases and integrations: `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call
             is waiting for one), `not_holder` (no lease of the caller covers the path), `stale_fencing_token` (the token does not match the

@@ -17,9 +17,11 @@ import java.util.regex.Pattern;
  * @param principal who made it by its predicate; null for none
  * @param subjects every {@code sha256}, {@code sha512} and {@code gitCommit} digest of its subjects, as {@code algorithm:hex}; digests that are
  *     not lower-case hex of the algorithm's length are left out
+ * @param result the string {@code result} of its predicate, such as {@code PASSED} or {@code FAILED}; null for none
  */
 public record Statement(
-    String type, List<String> subjectDigests, String predicateType, String jobId, Long fencingToken, String principal, List<String> subjects) {
+    String type, List<String> subjectDigests, String predicateType, String jobId, Long fencingToken, String principal, List<String> subjects,
+    String result) {
   public static final String MEDIA_TYPE = "application/vnd.in-toto+json";
   public static final String TYPE = "https://in-toto.io/Statement/v1";
   /** Has the same members, and is still what many tools write. */
@@ -33,6 +35,12 @@ public record Statement(
   private static final String WHAT = "the in-toto Statement";
   private static final Pattern SUBJECT = Pattern.compile("(sha256|gitCommit):[0-9a-f]{64}|gitCommit:[0-9a-f]{40}|sha512:[0-9a-f]{128}");
   private static final long TOKEN_MAX = 4_294_967_295L;
+
+  /** Creates a statement without a result. */
+  public Statement(
+      String type, List<String> subjectDigests, String predicateType, String jobId, Long fencingToken, String principal, List<String> subjects) {
+    this(type, subjectDigests, predicateType, jobId, fencingToken, principal, subjects, null);
+  }
 
   /** Creates a statement whose subjects have only SHA-256 digests. */
   public Statement(String type, List<String> subjectDigests, String predicateType, String jobId, Long fencingToken, String principal) {
@@ -65,7 +73,7 @@ public record Statement(
     return switch (predicateType) {
       case JOB_PREDICATE -> ofJob(type, subjects, predicate);
       case TEST_RESULT_PREDICATE -> ofTestResult(type, subjects, predicate);
-      default -> new Statement(type, sha256(subjects), predicateType, null, null, null, subjects);
+      default -> new Statement(type, sha256(subjects), predicateType, null, null, null, subjects, result(predicate));
     };
   }
 
@@ -101,7 +109,7 @@ public record Statement(
     if (!predicate.has("fencing_token")) {
       throw new MalformedAttestation("the predicate " + JOB_PREDICATE + " has no fencing_token");
     }
-    return new Statement(type, sha256(subjects), JOB_PREDICATE, jobId, token("fencing_token", predicate), principal, subjects);
+    return new Statement(type, sha256(subjects), JOB_PREDICATE, jobId, token("fencing_token", predicate), principal, subjects, result(predicate));
   }
 
   private static Statement ofTestResult(String type, List<String> subjects, JsonNode predicate) {
@@ -119,7 +127,11 @@ public record Statement(
         token = anotherToken;
       }
     }
-    return new Statement(type, sha256(subjects), TEST_RESULT_PREDICATE, jobId, token, null, subjects);
+    return new Statement(type, sha256(subjects), TEST_RESULT_PREDICATE, jobId, token, null, subjects, result(predicate));
+  }
+
+  private static String result(JsonNode predicate) {
+    return predicate.path("result").textValue();
   }
 
   /** Null where there is none. */

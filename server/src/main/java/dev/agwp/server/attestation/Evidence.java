@@ -1,10 +1,6 @@
 package dev.agwp.server.attestation;
 
 import static dev.agwp.server.attestation.EvidenceFault.NOT_A_STATEMENT;
-import static dev.agwp.server.attestation.EvidenceFault.OTHER_ATTEMPT;
-import static dev.agwp.server.attestation.EvidenceFault.OTHER_JOB;
-import static dev.agwp.server.attestation.EvidenceFault.OTHER_PRINCIPAL;
-import static dev.agwp.server.attestation.EvidenceFault.OTHER_SUBJECT;
 import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
 import static dev.agwp.server.problem.Reason.ATTESTATION_MISMATCH;
 
@@ -14,21 +10,18 @@ import dev.agwp.attestation.Statement;
 import dev.agwp.attestation.VerificationKey;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.request.RequestContext;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
  * The attestation of a completion as far as its bytes and its sender's keys tell (ADR-0019). What its job and queue make of it is decided
- * with the completion, in {@code HolderMapper.xml#complete}: a queue that requires nothing takes any, and what is wrong is shown (ADR-0025).
+ * with the completion, in {@code HolderMapper.xml#complete}: every queue rejects a statement that contradicts the completion.
  *
  * @param statement null when the bytes are something else, or could not be read
  * @param enveloped whether the statement came in a DSSE envelope
  * @param keyIds the first two keys of the sender that signed it: the second counts where the first has just been revoked
- * @param faults those that show without a look at the job
+ * @param faults why the bytes are not a statement; empty for a statement
  * @param objection how a queue that requires attestations refuses it, whoever holds the job; null where the claim is asked for first
  * @param result null unless the statement is signed and has an input digest
  */
@@ -80,15 +73,17 @@ public record Evidence(
 
   private static Evidence held(
       StoredAttestation stored, Statement statement, boolean enveloped, List<String> keyIds, String principal, String jobId, SignedResult result) {
-    Map<EvidenceFault, ApiException> objections = new EnumMap<>(EvidenceFault.class);
+    return new Evidence(stored, statement, enveloped, keyIds, Set.of(), otherJobOrPrincipal(statement, jobId, principal), result);
+  }
+
+  private static ApiException otherJobOrPrincipal(Statement statement, String jobId, String principal) {
     if (statement.jobId() != null && !statement.jobId().equals(jobId)) {
-      objections.put(OTHER_JOB, mismatch("names a job other than " + jobId + ": attest the job being completed"));
+      return mismatch("names a job other than " + jobId + ": attest the job being completed");
     }
     if (statement.principal() != null && !statement.principal().equals(principal)) {
-      objections.put(OTHER_PRINCIPAL, mismatch("names a principal other than the caller, which is " + principal));
+      return mismatch("names a principal other than the caller, which is " + principal);
     }
-    return new Evidence(stored, statement, enveloped, keyIds, Set.copyOf(objections.keySet()),
-        objections.values().stream().findFirst().orElse(null), result);
+    return null;
   }
 
   private static ApiException notWhatItSays(String why) {
@@ -98,19 +93,6 @@ public record Evidence(
   /** The refusal of a statement that is about something else. @param what it does, after the field's name */
   public static ApiException mismatch(String what) {
     return new ApiException(INVALID_ARGUMENT, FIELD + " " + what).at(FIELD).because(ATTESTATION_MISMATCH);
-  }
-
-  /** All that is wrong with it as the evidence of this claim. The job's subject and subject digest are null if it has none. */
-  public Set<EvidenceFault> faults(String subject, String subjectDigest, long attempts) {
-    Set<EvidenceFault> all = EnumSet.noneOf(EvidenceFault.class);
-    all.addAll(faults);
-    if (isAboutOther(subject) || isAboutOther(subjectDigest)) {
-      all.add(OTHER_SUBJECT);
-    }
-    if (isOfOther(attempts)) {
-      all.add(OTHER_ATTEMPT);
-    }
-    return all;
   }
 
   /** Whether it is a statement that does not name this subject. @param subject null for none, which any statement is about */
@@ -125,7 +107,12 @@ public record Evidence(
 
   /** Whether it is a statement that names the job which is completed, and the caller, where it names any. */
   public boolean isOfThisJobAndCaller() {
-    return statement != null && !faults.contains(OTHER_JOB) && !faults.contains(OTHER_PRINCIPAL);
+    return statement != null && objection == null;
+  }
+
+  /** Returns whether it is a statement whose result is the opposite of this outcome. */
+  public boolean contradicts(String outcome) {
+    return statement != null && (outcome.equals("passed") ? "FAILED" : "PASSED").equals(statement.result());
   }
 
   /** What it is, for the metric. */

@@ -10,11 +10,7 @@ import java.util.Locale;
 public enum EvidenceFault {
   MALFORMED,
   OVER_LIMIT,
-  NOT_A_STATEMENT,
-  OTHER_JOB,
-  OTHER_PRINCIPAL,
-  OTHER_SUBJECT,
-  OTHER_ATTEMPT;
+  NOT_A_STATEMENT;
 
   static EvidenceFault of(MalformedAttestation malformed) {
     return switch (malformed.kind()) {
@@ -24,7 +20,7 @@ public enum EvidenceFault {
     };
   }
 
-  /** The kind as the contract writes it, for example {@code other_subject}. */
+  /** The kind as the contract writes it, for example {@code over_limit}. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
 public final class AttestationCommand implements Runnable {
   private static final int VERIFIED = 0;
   private static final int NOT_VERIFIED = 1;
+  private static final List<String> PASSING_RESULTS = List.of("PASSED", "WARNED");
 
   @Spec
   private CommandSpec command;
@@ -39,7 +40,7 @@ public final class AttestationCommand implements Runnable {
       footer = {
           "",
           "The keys you specify are trusted. This command does not check who owns them or whether they were revoked.",
-          "Exit status: 0 verified, 1 not verified, 2 usage error or unreadable file."})
+          "Exit status: 0 verified, 1 not verified or a signed failure, 2 usage error or unreadable file."})
   int verify(
       @Parameters(paramLabel = "FILE",
           description = "The response body of getAttestation or, with --job, a jobs file from an archive.") Path file,
@@ -51,7 +52,11 @@ public final class AttestationCommand implements Runnable {
       @Option(names = "--job", paramLabel = "ID",
           description = "Require this job ID. In an archive, a statement without a job ID passes this check; archive lines are unsigned, so also "
               + "specify --subject.") String jobId,
-      @Option(names = "--passed", description = "Require the result PASSED (default: accept any result).") boolean passed) {
+      @Option(names = "--passed", description = "Require the result PASSED (default: also accept WARNED, or no result).") boolean passed,
+      @Option(names = "--any-result", description = "Accept any result, including FAILED.") boolean anyResult) {
+    if (passed && anyResult) {
+      throw new ParameterException(command.commandLine(), "--passed and --any-result contradict each other: specify only one");
+    }
     List<VerificationKey> signers = new ArrayList<>();
     Statement statement;
     String result;
@@ -83,6 +88,9 @@ public final class AttestationCommand implements Runnable {
     }
     if (passed && !"PASSED".equals(result)) {
       return not(result == null ? "the predicate has no result" : "the result is " + result + ", not PASSED");
+    }
+    if (!anyResult && result != null && !PASSING_RESULTS.contains(result)) {
+      return not("the result is " + result + ", not PASSED; to accept it, specify --any-result");
     }
     tell(statement, result, signers);
     return VERIFIED;

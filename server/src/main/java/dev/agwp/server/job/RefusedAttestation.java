@@ -22,7 +22,7 @@ import dev.agwp.server.storage.Transaction;
 import java.util.List;
 import java.util.Set;
 
-/** Says what a queue that requires attestations has against a completion: what its evidence is or is about, or is not (ADR-0019). */
+/** Explains why a completion's attestation is rejected: it contradicts the completion, or is not what the queue requires (ADR-0019). */
 final class RefusedAttestation {
   private static final String NONE = "none";
 
@@ -51,15 +51,19 @@ final class RefusedAttestation {
 
   /** Null when the attestation is not why. @param job as it stands */
   static ApiException explain(Transaction tx, Completion completion, JobRow job) {
-    String policy = policy(tx, job.queue());
-    if (policy.equals(NONE)) {
-      return null;
+    ApiException mismatch = completion.isStatement() ? mismatch(completion, job) : null;
+    if (mismatch != null) {
+      return mismatch;
     }
-    ApiException mismatch = completion.isStatement() ? mismatch(completion.evidence(), job) : null;
-    return mismatch == null ? unlikeThePolicy(tx, completion, job, policy) : mismatch;
+    String policy = policy(tx, job.queue());
+    return policy.equals(NONE) ? null : unlikeThePolicy(tx, completion, job, policy);
   }
 
-  private static ApiException mismatch(Evidence evidence, JobRow job) {
+  private static ApiException mismatch(Completion completion, JobRow job) {
+    Evidence evidence = completion.evidence();
+    if (!evidence.isOfThisJobAndCaller()) {
+      return evidence.objection();
+    }
     if (evidence.isAboutOther(job.subjectDigest())) {
       return Evidence.mismatch("names no subject with the job's subject_digest " + job.subjectDigest()
           + ": attest a subject whose digest has \"sha256\" with these lower-case hex digits");
@@ -72,6 +76,10 @@ final class RefusedAttestation {
     if (evidence.isOfOther(job.attempts())) {
       return Evidence.mismatch("names attempt " + evidence.statement().fencingToken()
           + ", which is not the claim being completed: attest the job's attempts value from the claimJob response");
+    }
+    if (evidence.contradicts(completion.outcome())) {
+      return Evidence.mismatch("has the result " + evidence.statement().result() + ", but the outcome is " + completion.outcome()
+          + ": report the outcome that the statement attests");
     }
     return null;
   }

@@ -137,7 +137,7 @@ final class BadAttestationTableTest {
   }
 
   @EveryDatabase
-  void every_attestation_that_must_not_count_is_taken_byte_for_byte_where_nothing_is_required(TestDatabase database) {
+  void queue_without_a_policy_rejects_mismatches_and_stores_the_others_byte_for_byte(TestDatabase database) {
     Api api = database.serve();
     signer.addedFor("local", database);
     p256.addedFor("local", database);
@@ -147,13 +147,19 @@ final class BadAttestationTableTest {
       String jobId = api.aClaimedJob("w", "\"subject_digest\": \"sha256:" + HEX + "\"");
       String body = row.body().apply(jobId);
 
-      JsonNode job = api.call("complete", jobId, "w", "\"fencing_token\": 1", enveloped(body)).ok();
+      Api.Answer response = api.call("complete", jobId, "w", "\"fencing_token\": 1", enveloped(body));
 
+      if (row.answer().equals(MISMATCH)) {
+        assertThat(response.json().path("reason").asText()).as(name).isEqualTo("attestation_mismatch");
+        return;
+      }
+      JsonNode job = response.ok();
       assertThat(job.get("state").asText()).as(name).isEqualTo("succeeded");
       assertThat(job.has("attestation_key_id")).as(name).isFalse();
       assertThat(api.get("/v1/jobs/" + jobId + "/attestation").text()).as(name).isEqualTo(body);
     });
-    assertThat(database.number("select count(*) from attestation")).isEqualTo(rows().size());
+    assertThat(database.number("select count(*) from attestation"))
+        .isEqualTo(rows().values().stream().filter(row -> !row.answer().equals(MISMATCH)).count());
   }
 
   @EveryDatabase

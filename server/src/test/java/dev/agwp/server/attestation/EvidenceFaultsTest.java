@@ -25,7 +25,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** ADR-0025: a queue that requires nothing takes any evidence, and whose would be refused where it is required is shown before. */
+/** ADR-0025: a queue that requires nothing stores and counts attestations that it cannot read as a statement. */
 @Execution(ExecutionMode.CONCURRENT)
 final class EvidenceFaultsTest {
   private static final String HEX = "ab".repeat(32);
@@ -61,21 +61,22 @@ final class EvidenceFaultsTest {
         "not_a_statement"));
     taken.put("CycloneDX in an envelope", envelope(job -> dsse("application/vnd.cyclonedx+json", "{\"bomFormat\":\"CycloneDX\"}",
         "[{\"sig\":\"AAAA\"}]"), "not_a_statement"));
-    taken.put("v0.1 of another job", bareOf(job -> old(statement(HEX, "other", 1)), "other_job"));
-    taken.put("v0.1 of another subject in an envelope",
-        envelope(job -> Signer.ed25519().signed(old(statement(OTHER_HEX, job, 1))), "other_subject"));
-    taken.put("another job", bareOf(job -> statement(HEX, "other", 1), "other_job"));
-    taken.put("another principal", bareOf(job -> statement("[" + ONE_SUBJECT + "]", predicate(job, ",\"principal\":\"root\"")), "other_principal"));
-    taken.put("another subject", bareOf(job -> statement(OTHER_HEX, job, 1), "other_subject"));
-    taken.put("another attempt", bareOf(job -> statement(HEX, job, 7), "other_attempt"));
-    taken.put("everything other", bareOf(job -> old(statement("[{\"digest\":{\"sha256\":\"" + OTHER_HEX + "\"}}]",
-        "{\"job_id\":\"other\",\"fencing_token\":7,\"principal\":\"root\"}")),
-        "other_job", "other_principal", "other_subject", "other_attempt"));
+    return taken;
+  }
+
+  private static Map<String, Sent> rejectedIfRequired() {
+    Map<String, Sent> taken = taken();
+    taken.put("v0.1 of another job", bareOf(job -> old(statement(HEX, "other", 1))));
+    taken.put("v0.1 of another subject in an envelope", envelope(job -> Signer.ed25519().signed(old(statement(OTHER_HEX, job, 1)))));
+    taken.put("another job", bareOf(job -> statement(HEX, "other", 1)));
+    taken.put("another principal", bareOf(job -> statement("[" + ONE_SUBJECT + "]", predicate(job, ",\"principal\":\"root\""))));
+    taken.put("another subject", bareOf(job -> statement(OTHER_HEX, job, 1)));
+    taken.put("another attempt", bareOf(job -> statement(HEX, job, 7)));
     return taken;
   }
 
   @EveryDatabase
-  void evidence_of_every_kind_is_taken_where_nothing_is_required_and_what_is_wrong_is_counted(TestDatabase database) {
+  void unreadable_attestation_is_stored_and_counted_where_none_is_required(TestDatabase database) {
     Api api = database.serve();
     taken().forEach((name, sent) -> {
       database.change("delete from attestation_fault");
@@ -101,7 +102,7 @@ final class EvidenceFaultsTest {
     for (String policy : List.of("required", "signed")) {
       api.patch("/v1/queues/q", "{\"attestation\": \"" + policy + "\"}").ok();
       List<String> before = database.everything();
-      taken().forEach((name, sent) -> {
+      rejectedIfRequired().forEach((name, sent) -> {
         Api.Answer answer = api.call("complete", jobId, "w", TOKEN, sent.of(jobId));
         boolean read = !sent.mediaType().equals("text/plain") && !sent.mediaType().equals("application/sarif+json");
         assertThat(answer.status() + " " + answer.code()).as(name).isEqualTo(read ? "400 invalid_argument" : "409 failed_precondition");
@@ -133,20 +134,19 @@ final class EvidenceFaultsTest {
     Api api = server.as(database.aToken("dev", Scope.values()));
     Api ci = server.as(database.aToken("ci", Scope.values()));
     for (int i = 0; i < 2; i++) {
-      api.call("complete", api.aClaimedJob("w1"), "w1", bare(statement(HEX, "other", 2))).ok();
+      api.call("complete", api.aClaimedJob("w1"), "w1", attestation("text/plain", "seen")).ok();
     }
     String last = ci.aClaimedJob("w1");
     ci.call("complete", last, "w1", bare("{}")).ok();
 
     JsonNode faults = api.get("/v1/queues/q").ok().get("attestation_faults");
 
-    // The other two are of one completion, and of one moment or nearly so.
     assertThat(faults).extracting(EvidenceFaultsTest::who).startsWith("ci w1 malformed 1")
-        .containsExactlyInAnyOrder("ci w1 malformed 1", "dev w1 other_attempt 2", "dev w1 other_job 2");
+        .containsExactlyInAnyOrder("ci w1 malformed 1", "dev w1 not_a_statement 2");
     assertThat(faults.get(0).get("last_at").asText()).isGreaterThanOrEqualTo(api.job(last).get("updated_at").asText());
     assertThat(api.get("/v1/queues").ok().at("/queues/0").has("attestation_faults")).as("lists leave it out").isFalse();
     assertThat(api.get("/metrics").text())
-        .contains("agwp_attestation_faults{kind=\"other_attempt\",principal=\"dev\",queue=\"q\",worker=\"w1\"} 2.0")
+        .contains("agwp_attestation_faults{kind=\"not_a_statement\",principal=\"dev\",queue=\"q\",worker=\"w1\"} 2.0")
         .containsPattern(
             "agwp_attestation_faults_last_timestamp_seconds\\{kind=\"malformed\",principal=\"ci\",queue=\"q\",worker=\"w1\"} 1\\.\\d+E9");
   }
@@ -186,13 +186,13 @@ final class EvidenceFaultsTest {
     String second = api.aClaimedJob("w2", SUBJECT);
     String third = api.aClaimedJob("w1", SUBJECT);
 
-    JsonNode results = api.post("/v1/jobs/complete", "{\"completions\": [" + completion(first, "w1", bare(statement(OTHER_HEX, first, 1))) + ","
-        + completion(second, "w2", bare(statement(HEX, second, 2))) + "," + completion(third, "w1", bare(statement(OTHER_HEX, third, 2)))
+    JsonNode results = api.post("/v1/jobs/complete", "{\"completions\": [" + completion(first, "w1", bare("{}")) + ","
+        + completion(second, "w2", attestation("text/plain", "seen")) + "," + completion(third, "w1", bare("{}"))
         + "]}").ok().get("results");
 
     assertThat(results.findValuesAsText("state")).containsExactly("succeeded", "succeeded", "succeeded");
     assertThat(database.rows("select worker, kind, completions from attestation_fault order by worker, kind"))
-        .containsExactly("w1|other_attempt|1", "w1|other_subject|2", "w2|other_attempt|1");
+        .containsExactly("w1|malformed|2", "w2|not_a_statement|1");
   }
 
   @EveryDatabase
@@ -207,12 +207,12 @@ final class EvidenceFaultsTest {
     List<CompletableFuture<Api.Answer>> answers = new ArrayList<>();
     for (int i = 0; i < jobs.size(); i++) {
       answers.add((i % 4 < 2 ? api : replica).postLater("/v1/jobs/" + jobs.get(i) + "/complete", "{\"worker\": \"w" + i % 2
-          + "\", \"outcome\": \"passed\", " + bare(statement(OTHER_HEX, jobs.get(i), 2)) + "}"));
+          + "\", \"outcome\": \"passed\", " + (i < 20 ? bare("{}") : attestation("text/plain", "seen")) + "}"));
     }
 
     answers.forEach(answer -> answer.join().ok());
     assertThat(database.rows("select worker, kind, completions from attestation_fault order by worker, kind"))
-        .containsExactly("w0|other_attempt|20", "w0|other_subject|20", "w1|other_attempt|20", "w1|other_subject|20");
+        .containsExactly("w0|malformed|10", "w0|not_a_statement|10", "w1|malformed|10", "w1|not_a_statement|10");
   }
 
   @EveryDatabase
@@ -225,21 +225,6 @@ final class EvidenceFaultsTest {
 
     assertThat(api.job(jobId).get("attestation_key_id").asText()).isEqualTo(signer.key().id());
     assertThat(database.rows("select kind from attestation_fault")).isEmpty();
-  }
-
-  @EveryDatabase
-  void no_key_is_told_with_a_job_whose_signed_statement_is_about_something_else(TestDatabase database) {
-    Api api = database.serve();
-    Signer signer = Signer.ed25519().addedFor("local", database);
-    for (Function<String, String> other : List.<Function<String, String>>of(job -> statement(HEX, "other", 1), job -> statement(OTHER_HEX, job, 1),
-        job -> statement(HEX, job, 2), job -> statement("[" + ONE_SUBJECT + "]", predicate(job, ",\"principal\":\"root\"")))) {
-      String jobId = api.aClaimedJob("w", SUBJECT);
-
-      JsonNode job = api.call("complete", jobId, "w", TOKEN, enveloped(signer.signed(other.apply(jobId)))).ok();
-
-      assertThat(job.has("attestation_digest")).isTrue();
-      assertThat(job.has("attestation_key_id")).isFalse();
-    }
   }
 
   private static Sent bareOf(Function<String, String> body, String... kinds) {

@@ -56,16 +56,16 @@ final class JobSubjectTest {
   }
 
   @EveryDatabase
-  void queue_without_a_policy_counts_another_subject_and_records_no_key(TestDatabase database) {
+  void queue_without_a_policy_rejects_another_subject(TestDatabase database) {
     Api api = database.serve();
     Signer signer = Signer.ed25519().addedFor("local", database);
     String matching = api.aClaimedJob("w", field(COMMIT));
     String other = api.aClaimedJob("w", field(COMMIT));
 
     assertThat(api.call("complete", matching, "w", enveloped(signer.signed(statement(matching, COMMIT)))).ok().has("attestation_key_id")).isTrue();
-    assertThat(api.call("complete", other, "w", enveloped(signer.signed(statement(other, LONG_COMMIT)))).ok().has("attestation_key_id")).isFalse();
+    assertMismatch(api.call("complete", other, "w", enveloped(signer.signed(statement(other, LONG_COMMIT)))), COMMIT);
 
-    assertThat(database.rows("select kind, completions from attestation_fault")).containsExactly("other_subject|1");
+    assertThat(api.job(other).path("state").asText()).isEqualTo("claimed");
   }
 
   @EveryDatabase

@@ -204,7 +204,7 @@ final class AuditEventsTest {
     Api api = database.serve();
     String subject = "\"subject_digest\": \"sha256:" + "ab".repeat(32) + "\"";
     String jobId = api.aClaimedJob("w", subject);
-    api.call("complete", jobId, "w", Signer.bare(Signer.statement("cd".repeat(32), jobId, 2))).ok();
+    api.call("complete", jobId, "w", Signer.attestation("text/plain", "seen")).ok();
     String good = api.aClaimedJob("w", subject);
     api.call("complete", good, "w", Signer.bare(Signer.statement("ab".repeat(32), good, 1))).ok();
     api.call("complete", api.aClaimedJob("w"), "w", JUNK).ok();
@@ -213,7 +213,7 @@ final class AuditEventsTest {
     List<Event> completed = AuditRows.events(database).stream().filter(event -> event.text(Field.KIND).equals("job_completed")).toList();
 
     assertThat(completed).extracting(event -> event.text(Field.DETAIL))
-        .containsExactly("attestation_faults=other_subject,other_attempt", null, "attestation_faults=malformed", null);
+        .containsExactly("attestation_faults=not_a_statement", null, "attestation_faults=malformed", null);
   }
 
   @EveryDatabase

@@ -88,14 +88,17 @@ final class AttestationCommandTest {
   }
 
   @Test
-  void a_signed_failure_is_verified_and_says_so_unless_it_is_to_have_passed() throws IOException {
+  void signed_failure_is_not_verified_unless_any_result_is_accepted() throws IOException {
     String statement =
         Signer.statement("[{\"digest\":{\"sha256\":\"" + HEX + "\"}}]", "{\"job_id\":\"j1\",\"fencing_token\":2,\"result\":\"FAILED\"}");
     String failed = file("failed.json", signer.signed(statement));
     String passed = file("passed.json", signer.signed(statement.replace("FAILED", "PASSED")));
     String silent = file("silent.json", signer.signed(statement.replace("result", "other")));
 
-    assertThat(verify(failed, "--key", key(signer)).out().lines()).startsWith("verified").endsWith("result     FAILED");
+    not(verify(failed, "--key", key(signer)), "the result is FAILED, not PASSED; to accept it, specify --any-result");
+    assertThat(verify(file("warned.json", signer.signed(statement.replace("FAILED", "WARNED"))), "--key", key(signer)).status()).isZero();
+    assertThat(verify(failed, "--key", key(signer), "--passed", "--any-result").status()).isEqualTo(2);
+    assertThat(verify(failed, "--key", key(signer), "--any-result").out().lines()).startsWith("verified").endsWith("result     FAILED");
     not(verify(failed, "--key", key(signer), "--passed"), "the result is FAILED, not PASSED");
     not(verify(silent, "--key", key(signer), "--passed"), "has no result");
     assertThat(verify(passed, "--key", key(signer), "--passed").status()).isZero();

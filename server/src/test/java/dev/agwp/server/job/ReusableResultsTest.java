@@ -61,13 +61,16 @@ final class ReusableResultsTest {
   void a_failed_unsigned_forged_or_replayed_result_never_matches(TestDatabase database) {
     SignedChecks checks = SignedChecks.on(database);
     ArtifactCalls failed = checks.claim();
-    checks.complete(failed, "failed", Signer.enveloped(checks.signer().signed(statement(predicate(failed, "a")))));
+    checks.complete(failed, "failed", Signer.enveloped(checks.signer().signed(statement(predicate(failed, "a").put("result", "WARNED")))));
     ArtifactCalls unsigned = checks.claim();
     checks.complete(unsigned, "passed", Signer.bare(statement(predicate(unsigned, "a"))));
     new SignedChecks(checks.api(), Signer.ed25519()).pass("a");
-    checks.pass("a", predicate -> predicate.put("result", "FAILED"));
-    checks.pass("a", predicate -> predicate.put("job_id", failed.jobId()));
-    checks.pass("a", predicate -> predicate.put("fencing_token", 2));
+    checks.pass("a", predicate -> predicate.put("result", "WARNED"));
+    ArtifactCalls job = checks.claim();
+    for (ObjectNode forged : List.of(predicate(job, "a").put("result", "FAILED"), predicate(job, "a").put("job_id", failed.jobId()),
+        predicate(job, "a").put("fencing_token", 2))) {
+      checks.api().call("complete", job.jobId(), "w", Signer.enveloped(checks.signer().signed(statement(forged)))).refused(400, "invalid_argument");
+    }
 
     assertThat(checks.find("a", ", \"allow_unsandboxed\": true")).isEmpty();
     assertThat(database.rows("select * from reusable_result")).isEmpty();

@@ -39,15 +39,20 @@ public record Completion(
     return keyId(1);
   }
 
-  /** What it signed about another job or principal says nothing of this completion. */
   private String keyId(int index) {
-    return evidence != null && evidence.isOfThisJobAndCaller() && index < evidence.keyIds().size() ? evidence.keyIds().get(index) : null;
+    return evidence != null && index < evidence.keyIds().size() ? evidence.keyIds().get(index) : null;
   }
 
   /** As far as it shows without a look at the job. */
   @JsonProperty("is_faultless")
   public boolean isFaultless() {
     return evidence != null && evidence.faults().isEmpty();
+  }
+
+  /** Whether the statement agrees with the call's job ID, caller and outcome. The UPDATE compares the subjects and the attempt. */
+  @JsonProperty("is_consistent")
+  public boolean isConsistent() {
+    return isStatement() && evidence.isOfThisJobAndCaller() && !evidence.contradicts(outcome);
   }
 
   /** One text, which a statement of either database can search. Each subject ends with a space. */
@@ -70,9 +75,9 @@ public record Completion(
     return evidence == null ? null : evidence.objection();
   }
 
-  /** What is wrong with the evidence. @param job that this has ended */
-  public Set<EvidenceFault> faults(JobRow job) {
-    return evidence == null ? Set.of() : evidence.faults(job.subject(), job.subjectDigest(), job.attempts());
+  /** What is wrong with the evidence. */
+  public Set<EvidenceFault> faults() {
+    return evidence == null ? Set.of() : evidence.faults();
   }
 
   /** Whether an earlier delivery of this completion finished the job. */

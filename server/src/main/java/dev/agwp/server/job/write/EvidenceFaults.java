@@ -40,7 +40,7 @@ public final class EvidenceFaults {
 
   private static Stream<List<String>> keys(Completion completion, JobRow job) {
     Holder holder = completion.call().holder();
-    return completion.faults(job).stream().map(fault -> List.of(job.queue(), holder.principal(), holder.worker(), fault.word()));
+    return completion.faults().stream().map(fault -> List.of(job.queue(), holder.principal(), holder.worker(), fault.word()));
   }
 
   private static FaultRow row(List<String> key, long completions) {
@@ -48,8 +48,8 @@ public final class EvidenceFaults {
   }
 
   /** For the audit log; null for none. */
-  static String detail(Completion completion, JobRow job) {
-    List<String> kinds = completion.faults(job).stream().map(EvidenceFault::word).toList();
+  static String detail(Completion completion) {
+    List<String> kinds = completion.faults().stream().map(EvidenceFault::word).toList();
     return kinds.isEmpty() ? null : "attestation_faults=" + String.join(",", kinds);
   }
 }

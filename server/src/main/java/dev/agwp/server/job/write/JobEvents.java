@@ -41,7 +41,7 @@ public final class JobEvents {
           .with(Field.OUTCOME, completion.outcome())
           .with(Field.RESULT_DIGEST, digest(completion.result()))
           .with(Field.ATTESTATION_DIGEST, completion.attestationDigest())
-          .with(Field.DETAIL, EvidenceFaults.detail(completion, job));
+          .with(Field.DETAIL, EvidenceFaults.detail(completion));
     }
     if (call instanceof Failure failure) {
       return ofCall(EventKind.JOB_FAILED, call, job).with(Field.REASON, failure.reason());

@@ -65,9 +65,8 @@
   </select>
 
   <!--
-    Ends claims with an outcome. No row: the caller does not hold the job, or its queue requires attestations and this one is faulty, or not
-    of the kind that is required (ADR-0019); nothing is changed then. A queue that requires nothing takes any (ADR-0025). A key that was
-    revoked meanwhile has signed nothing, and none is noted for a statement about another subject or claim.
+    Ends claims with an outcome. No row: the caller does not hold the job, the statement contradicts the completion, or the queue requires a
+    kind of attestation that the call lacks (ADR-0019); nothing is changed then. A key that was revoked meanwhile has signed nothing.
   -->
   <sql id="states_this_claim">
     (subject_digest is null or stated_subjects like '%' || subject_digest || '%') and attempts = coalesce(stated_attempts, attempts)
@@ -87,6 +86,7 @@
                (select key_id from attestation_key where key_id = value->>'attestation_key_id' and revoked_at is null),
                (select key_id from attestation_key where key_id = value->>'second_key_id' and revoked_at is null)) end as new_attestation_key_id,
              cast(value->>'is_faultless' as boolean) as is_faultless,
+             cast(value->>'is_consistent' as boolean) as is_consistent,
              value->>'stated_subjects' as stated_subjects,
              cast(value->>'stated_attempts' as bigint) as stated_attempts
         from <include refid="dialect.rows"/>
@@ -108,16 +108,16 @@
            result = new_result,
            log_url = new_log_url,
            attestation_digest = new_attestation_digest,
-           attestation_key_id = case when new_attestation_key_id is null then null
-                                     when <include refid="states_this_claim"/> then new_attestation_key_id end,
+           attestation_key_id = new_attestation_key_id,
            finished_at = now_ms,
            updated_at = now_ms
       from applied
      where seq = held_seq
+       and (stated_subjects is null or is_consistent and <include refid="states_this_claim"/>)
        and not exists (select 1
                          from queue
                         where name = job.queue
-                          and (attestation in ('required', 'signed') and not (is_faultless and <include refid="states_this_claim"/>)
+                          and (attestation in ('required', 'signed') and not is_faultless
                                or attestation = 'signed' and new_attestation_key_id is null))
     returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </sql>

@@ -203,7 +203,9 @@ final class DashboardTest {
     try (TestDatabase own = TestDatabase.sqlite()) {
       Api server = own.serve();
       String job = server.aClaimedJob("w", "\"subject\": \"" + subject + "\"");
-      String bundle = Signer.bundle(mediaType, Signer.p256().signed(Signer.statement("9f".repeat(32), job, 1)));
+      String bundle = Signer.bundle(mediaType, Signer.p256().signed(Signer.statement(
+          "[{\"digest\":{\"sha256\":\"" + "9f".repeat(32) + "\",\"gitCommit\":\"" + "1f".repeat(20) + "\"}}]",
+          "{\"job_id\":\"" + job + "\",\"fencing_token\":1}")));
       server.call("complete", job, "w", Signer.attestation(mediaType, bundle)).ok();
 
       browser.open(server.base().resolve("/ui#/jobs/" + job));
