@@ -3979,7 +3979,8 @@ components:
           maximum: 9007199254740991
           description: |
             The version of the job's input, 0 to 9007199254740991. A version below the highest of the `sequence_key` is rejected with the
-            reason `superseded`, so a late request cannot cancel newer work. The highest version is kept as long as the sequence's last job.
+            reason `superseded`, so a late request cannot cancel newer work. The highest version is kept until all jobs of the sequence have
+            finished and retention has deleted the last one.
           x-protobuf-index: 23
           x-since: 1.10.0
         max_delay_seconds:
@@ -6231,8 +6232,8 @@ components:
           format: int32
           description: |
             The retention period for succeeded jobs, in seconds. After this period, jobs are deleted with their attestations, except jobs
-            that validate an integration. Absent if not set by updateQueue. The server's `--retain-succeeded` then applies, and without that
-            option the jobs are kept indefinitely.
+            that an integration, a parent, an unfinished dependent or an unfinished sequence needs. Absent if not set by updateQueue. The
+            server's `--retain-succeeded` then applies, and without that option the jobs are kept indefinitely.
           x-protobuf-data-type: uint32
           x-protobuf-index: 9
           x-since: 1.7.0

@@ -51,12 +51,28 @@
      where kept_seconds is not null
   </select>
 
-  <!-- An integration needs its job, and a parent that can still run or be retried needs the results of its children. -->
+  <!--
+    An integration needs its job, a parent that can still run or be retried needs the results of its children, and an unfinished job needs the
+    results and artifacts of its dependencies. A sequence with unfinished jobs needs its last job, whose deletion also deletes the version.
+  -->
   <sql id="is_unneeded">
     not exists (select 1 from integration where integration.job_id = job.job_id)
     and (select 1
            from job as parent
           where parent.job_id = <include refid="dev.agwp.server.job.store.JobMapper.parent_id"/> and parent.state &lt;&gt; 'succeeded') is null
+    and (select 1
+           from job_dependency as edge
+          where edge.after_id = job.job_id
+            and (select finished_at is null and <include refid="dev.agwp.server.job.graph.DependencyMapper.has_dependencies"/>
+                   from job as dependent
+                  where dependent.job_id = edge.job_id)
+          limit 1) is null
+    and (select (select 1
+                   from sequence_member as unfinished
+                  where unfinished.queue = job_sequence.queue and unfinished.sequence_key = job_sequence.sequence_key
+                  limit 1)
+           from job_sequence
+          where job_sequence.queue = job.queue and job_sequence.sequence_key = job.options->'sequence'->>'key' and last_seq = job.seq) is null
   </sql>
 
   <!--
