@@ -136,6 +136,9 @@ class Postgresql:
         return int(self.client("psql", "-XAtc", sql))
 
     def dump(self) -> bytes:
+        # A server does not start on the dump of a database whose identity is recorded.
+        if self.query_integer("select count(to_regclass('restore_guard'))"):
+            self.client("psql", "-Xc", "update restore_guard set system_id = null, object_ids = null, timeline = null")
         # JDBC runs neither COPY data nor psql's meta-commands.
         dump = self.client("pg_dump", "--inserts", "--no-owner", "--no-privileges")
         return re.sub(rb"(?m)^\\(un)?restrict \w+\n", b"", dump)

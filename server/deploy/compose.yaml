@@ -6,7 +6,8 @@ x-agwp: &agwp
     context: ../dist/target/agwp/lib
     dockerfile: ../../../../deploy/Dockerfile
   environment:
-    AGWP_DB: jdbc:postgresql://postgres/agwp?user=agwp&password=${AGWP_DB_PASSWORD:?set an alphanumeric password in .env beside compose.yaml}
+    # No TLS, because the database is reachable only on this project's private network.
+    AGWP_DB: jdbc:postgresql://postgres/agwp?sslmode=disable&user=agwp&password=${AGWP_DB_PASSWORD:?set an alphanumeric password in .env}
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]

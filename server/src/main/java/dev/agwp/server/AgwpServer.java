@@ -9,6 +9,7 @@ import dev.agwp.server.audit.AuditResource;
 import dev.agwp.server.audit.CheckpointFiles;
 import dev.agwp.server.audit.ReadAudit;
 import dev.agwp.server.audit.Sequencer;
+import dev.agwp.server.cli.DatabaseOption;
 import dev.agwp.server.cli.ServerOptions;
 import dev.agwp.server.cli.Wiring.RunningServer;
 import dev.agwp.server.event.EventResource;
@@ -49,6 +50,7 @@ import dev.agwp.server.operations.MetricsResource;
 import dev.agwp.server.operations.RootResource;
 import dev.agwp.server.operations.SetUp;
 import dev.agwp.server.operations.StoredSeries;
+import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.EndedCounts;
 import dev.agwp.server.queue.HistoryRecorder;
 import dev.agwp.server.queue.LimitedQueues;
@@ -89,6 +91,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.apache.ibatis.exceptions.PersistenceException;
 
 /** A running server. All wiring is here: what is made, of what, in which order, and how it is stopped. */
 public final class AgwpServer implements RunningServer {
@@ -260,6 +263,7 @@ public final class AgwpServer implements RunningServer {
     Database database = AgwpDatabase.open(options.db(), options.dbPoolSize());
     Telemetry telemetry = null;
     try {
+      checkDatabase(database, only == null);
       telemetry = new Telemetry(options.otlpEndpoint(), contract.join());
       return new AgwpServer(options, contract.join(), archive, database, telemetry, only);
     } catch (IOException | RuntimeException failed) {
@@ -268,6 +272,18 @@ public final class AgwpServer implements RunningServer {
       }
       database.close();
       throw failed;
+    }
+  }
+
+  /** @throws CannotOpenDatabase if serving from the database would be unsafe */
+  private static void checkDatabase(Database database, boolean fullServer) {
+    try {
+      if (fullServer) {
+        SetUp.requireSafeAccess(database);
+      }
+      database.guardAgainstRestore();
+    } catch (ApiException | PersistenceException failed) {
+      throw new CannotOpenDatabase("the database cannot be checked: " + DatabaseOption.why(failed), failed);
     }
   }
 

@@ -14,7 +14,7 @@ final class Repository {
   static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final Set<String> NOT_OURS = Set.of("target", ".git", "node_modules", "__pycache__", ".venv", ".idea", ".vscode", ".env");
   /** What the README's first command leaves where it is run. */
-  private static final Pattern DATABASE = Pattern.compile(".*\\.db(-shm|-wal|\\.migrating)?");
+  private static final Pattern DATABASE = Pattern.compile(".*\\.db(-shm|-wal|\\.migrating|\\.mark)?");
 
   private Repository() {}
 

@@ -48,6 +48,10 @@ public interface DatabaseMapper {
   /** On PostgreSQL alone. */
   SetUp setUp();
 
-  /** Empty if no other role was granted access. PostgreSQL only. */
-  Optional<ExposedTables> exposedTables();
+  /**
+   * Empty if no other role was granted access. PostgreSQL only.
+   *
+   * @param toEveryone considers only PUBLIC, and the roles that Supabase's Data API assigns to any visitor
+   */
+  Optional<ExposedTables> exposedTables(@Param("toEveryone") boolean toEveryone);
 }

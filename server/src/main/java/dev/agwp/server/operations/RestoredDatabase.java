@@ -66,6 +66,8 @@ public final class RestoredDatabase {
           .with(Field.DETAIL, "lifted_by=" + by + " jobs=" + lifted.jobs() + " repos=" + repos + " ended_leases=" + leases));
       return AuditMapper.of(tx).noteRestore(by);
     });
+    // Last, so that no server starts after an interrupted run.
+    database.acceptRestore();
     return lifted;
   }
 

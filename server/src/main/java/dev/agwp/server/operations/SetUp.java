@@ -1,6 +1,7 @@
 package dev.agwp.server.operations;
 
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +25,21 @@ public record SetUp(boolean readOnly, String encoding, boolean commitsWait, bool
   private static final Logger LOG = LoggerFactory.getLogger(SetUp.class);
   private static final Path MOUNTS = Path.of("/proc/self/mounts");
 
-  /** Logs {@link #warnings}; a server starts all the same, as released ones did. */
+  /** @throws CannotOpenDatabase if everyone can access the tables, or row-level security applies to them; both bypass authentication */
+  public static void requireSafeAccess(Database database) {
+    if (database.file() != null) {
+      return;
+    }
+    database.read(tx -> tx.mapper(DatabaseMapper.class).exposedTables(true)).ifPresent(exposed -> {
+      throw new CannotOpenDatabase(exposed.error(), null);
+    });
+    SetUp setUp = database.read(tx -> tx.mapper(DatabaseMapper.class).setUp());
+    if (setUp.withRowSecurity != null) {
+      throw new CannotOpenDatabase(setUp.rowSecurityProblem(), null);
+    }
+  }
+
+  /** Logs {@link #warnings}, which do not stop a server. */
   public static void warn(Database database) {
     try {
       warnings(database).forEach(LOG::warn);
@@ -39,7 +54,7 @@ public record SetUp(boolean readOnly, String encoding, boolean commitsWait, bool
       return ofFile(database.file(), MOUNTS);
     }
     List<String> warnings = new ArrayList<>(database.read(tx -> tx.mapper(DatabaseMapper.class).setUp()).warnings());
-    database.read(tx -> tx.mapper(DatabaseMapper.class).exposedTables()).map(ExposedTables::warning).ifPresent(warnings::add);
+    database.read(tx -> tx.mapper(DatabaseMapper.class).exposedTables(false)).map(ExposedTables::warning).ifPresent(warnings::add);
     return warnings;
   }
 
@@ -64,10 +79,11 @@ public record SetUp(boolean readOnly, String encoding, boolean commitsWait, bool
       warnings.add("the database is in " + encoding + ", so requests with other characters fail. Move to a database created with UTF8.");
     }
     if (!commitsWait) {
-      warnings.add("synchronous_commit is off, so a database crash loses recent writes and can issue a fencing token twice. Switch it on.");
+      warnings.add("synchronous_commit is off, so a database crash loses recent writes and can issue a fencing token twice. "
+          + "Remove it from the URL.");
     }
     if (passesStandby) {
-      warnings.add("synchronous_commit is local, so a failover loses recent writes and can issue a fencing token twice. Switch it on.");
+      warnings.add("synchronous_commit is local, so a failover loses recent writes. Remove it from the URL.");
     }
     if (!vacuums) {
       warnings.add("autovacuum or track_counts is off, so tables grow and claims get slower with each job. Switch both on.");
@@ -80,9 +96,13 @@ public record SetUp(boolean readOnly, String encoding, boolean commitsWait, bool
           + "See \"Privileges\" in postgresql.md for the grants.");
     }
     if (withRowSecurity != null) {
-      warnings.add("row level security is on for " + withRowSecurity + ". Hidden jobs, tokens and attestations are treated as missing. "
-          + "Disable it, or give the role bypassrls.");
+      warnings.add(rowSecurityProblem());
     }
     return warnings;
+  }
+
+  private String rowSecurityProblem() {
+    return "row level security is on for " + withRowSecurity + ". It can hide jobs and tokens, so servers do not start. "
+        + "Disable it, or give the role bypassrls.";
   }
 }

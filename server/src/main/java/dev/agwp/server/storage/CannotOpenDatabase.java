@@ -10,6 +10,11 @@ public final class CannotOpenDatabase extends RuntimeException {
     super(message, cause);
   }
 
+  static CannotOpenDatabase restored(String evidence) {
+    return new CannotOpenDatabase(evidence + ". A restored database would issue fencing tokens twice and accept revoked credentials. "
+        + "Stop all servers, run `agwp-server restored`, and see \"After a restore\" in backup-and-restore.md", null);
+  }
+
   static CannotOpenDatabase onFullDisk(Path file, Throwable cause) {
     return new CannotOpenDatabase("the disk of the database is full; free a few megabytes and try again, but do not delete " + file
         + " or its -wal file", cause);

@@ -88,6 +88,16 @@ public sealed interface Database extends AutoCloseable permits PooledDatabase {
    */
   boolean shrink();
 
+  /**
+   * Must be called before fencing tokens are issued. On PostgreSQL, later writes also detect a failover or a restore (ADR-0032).
+   *
+   * @throws CannotOpenDatabase if the database was restored, and {@link #acceptRestore} was not called since
+   */
+  void guardAgainstRestore();
+
+  /** Lets servers use a restored database, once its fencing tokens were advanced. */
+  void acceptRestore();
+
   /** Creates a health check that runs the query outside the pools. */
   Probe probe(Function<Transaction, ?> query);
 

@@ -17,6 +17,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.sqlite.NativeLibraryNotFoundException;
 import org.sqlite.SQLiteErrorCode;
 
@@ -85,6 +86,9 @@ public enum DatabaseKind {
 
   private static final Set<SQLiteErrorCode> SQLITE_UNAVAILABLE = EnumSet.of(SQLiteErrorCode.SQLITE_BUSY, SQLiteErrorCode.SQLITE_LOCKED,
       SQLiteErrorCode.SQLITE_FULL, SQLiteErrorCode.SQLITE_READONLY, SQLiteErrorCode.SQLITE_IOERR, SQLiteErrorCode.SQLITE_CANTOPEN);
+
+  /** The driver has no SQL state for these. */
+  private static final Pattern TLS_FAILURE = Pattern.compile("SSL error|does not support SSL|could not be verified|SSL root certificate");
 
   private final String urlPrefix;
   private final String databaseId;
@@ -193,6 +197,10 @@ public enum DatabaseKind {
     // The driver reports only that it could not instantiate the socket factory.
     if (cause.getCause() instanceof InvocationTargetException ofFactory && ofFactory.getCause() instanceof SQLException reason) {
       return reason.getMessage();
+    }
+    if (TLS_FAILURE.matcher(String.valueOf(cause.getMessage())).find()) {
+      return cause.getMessage() + " (a remote database is verified unless the URL sets sslmode; add sslrootcert=FILE for a private CA, "
+          + "or sslmode=disable on a network that you trust)";
     }
     boolean isOfPooler = String.valueOf(cause.getMessage()).contains("startup parameter");
     return cause.getMessage() + (isOfPooler ? ". Remove the parameter from the URL, or add it to PgBouncer's ignore_startup_parameters" : "");

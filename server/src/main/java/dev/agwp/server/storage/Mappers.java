@@ -1,6 +1,7 @@
 package dev.agwp.server.storage;
 
 import dev.agwp.server.storage.postgresql.CommitMapper;
+import dev.agwp.server.storage.postgresql.IdentityMapper;
 import dev.agwp.server.storage.postgresql.ReplicaMapper;
 import dev.agwp.server.storage.sqlite.FileMapper;
 import java.io.IOException;
@@ -70,6 +71,7 @@ final class Mappers {
     parse(configuration, DIALECT);
     parse(configuration, file(ReplicaMapper.class));
     parse(configuration, file(CommitMapper.class));
+    parse(configuration, file(IdentityMapper.class));
     parse(configuration, file(FileMapper.class));
     what.mappers().forEach(mapper -> parse(configuration, file(mapper)));
     return new SqlSessionFactoryBuilder().build(configuration);

@@ -1,6 +1,7 @@
 package dev.agwp.server.storage;
 
 import dev.agwp.server.storage.postgresql.PostgresSessions;
+import dev.agwp.server.storage.sqlite.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -31,7 +32,7 @@ import org.flywaydb.database.postgresql.PostgreSQLConfigurationExtension;
 /** Brings the schema up to date as the server starts; replicas that start at once take turns. */
 public final class Migrations {
   /** The last file of each folder. */
-  static final String NEWEST = "0049";
+  static final String NEWEST = "0051";
   /** What there is of an SQLite file without tables. */
   private static final long ONE_PAGE = 4_096;
   private static final String FOLDER = "dev/agwp/server/storage/migrations/";
@@ -49,7 +50,7 @@ public final class Migrations {
     // Two processes may open one new file at the same moment; SQLite has no lock that outlives a transaction. The lock's file
     // stays: deleting it would let a third process lock another file of the same name.
     Path lockFile = Path.of(file + ".migrating");
-    try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    try (FileChannel channel = openLockFile(file, lockFile);
         FileLock held = channel.lock()) {
       // After a crash all of a young database may still be in its log, and to write it anew takes room that a full disk has not.
       if (Files.size(file) <= ONE_PAGE && !isCurrent(pool)) {
@@ -61,6 +62,11 @@ public final class Migrations {
     } catch (IOException unwritable) {
       throw new CannotOpenDatabase("the directory of the database must be writable: " + lockFile + " cannot be written", unwritable);
     }
+  }
+
+  private static FileChannel openLockFile(Path database, Path lockFile) throws IOException {
+    PrivateFiles.createBeside(database, lockFile);
+    return FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
   }
 
   /** A file gives space back to the disk only if that was said before its first table. */

@@ -6,6 +6,7 @@ import dev.agwp.server.request.Bulkhead;
 import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.postgresql.CommitMapper;
 import dev.agwp.server.storage.postgresql.Credentials;
+import dev.agwp.server.storage.postgresql.DefaultSslMode;
 import dev.agwp.server.storage.postgresql.HangingCommits;
 import dev.agwp.server.storage.postgresql.LibpqUrl;
 import dev.agwp.server.storage.postgresql.LockWaits;
@@ -33,6 +34,8 @@ final class PostgresqlDatabase extends PooledDatabase {
   private final Bulkhead longTransactions;
   private final Bulkhead longReads;
   private final HangingCommits hangingCommits = new HangingCommits();
+  /** Null for commands, which issue no fencing tokens. */
+  private volatile PostgresqlIdentity identity;
 
   private PostgresqlDatabase(String url, Tables tables, PoolSize size, PostgresSessions sessions, HikariDataSource pool) {
     super(DatabaseKind.POSTGRESQL, url, tables, pool, pool);
@@ -75,7 +78,7 @@ final class PostgresqlDatabase extends PooledDatabase {
       throw new CannotOpenDatabase("the database must be jdbc:postgresql://HOST:PORT/NAME?user=USER&password=PASSWORD, "
           + "with %26 for & and %25 for % in a password, or postgres://USER:PASSWORD@HOST:PORT/NAME", null);
     }
-    return Credentials.addTo(jdbcUrl, System.getenv());
+    return DefaultSslMode.addTo(Credentials.addTo(jdbcUrl, System.getenv()));
   }
 
   private static Database start(String url, Tables tables, PoolSize size, PostgresSessions sessions) {
@@ -92,8 +95,25 @@ final class PostgresqlDatabase extends PooledDatabase {
   <T> T write(Deadline deadline, LockWaits.Wait wait, Function<Transaction, T> work) {
     return execute(deadline, writePool, wait, tx -> {
       hangingCommits.check(() -> tx.mapper(CommitMapper.class));
+      if (identity != null) {
+        identity.checkBeforeWrite(tx);
+      }
       return work.apply(tx);
     });
+  }
+
+  @Override
+  public void guardAgainstRestore() {
+    identity = new PostgresqlIdentity(this);
+    if (read(identity::checkAtStart)) {
+      // Every write transaction begins by recording the identity.
+      inTransaction(tx -> null);
+    }
+  }
+
+  @Override
+  public void acceptRestore() {
+    inTransaction(new PostgresqlIdentity(this)::accept);
   }
 
   @Override

@@ -10,10 +10,13 @@ import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.postgresql.LockWaits;
 import dev.agwp.server.storage.sqlite.DiskReserve;
 import dev.agwp.server.storage.sqlite.FileMapper;
+import dev.agwp.server.storage.sqlite.HighWaterMark;
 import dev.agwp.server.storage.sqlite.OneWriter;
 import dev.agwp.server.storage.sqlite.OpenFile;
+import dev.agwp.server.storage.sqlite.PrivateFiles;
 import dev.agwp.server.storage.sqlite.SqliteUrl;
 import dev.agwp.server.storage.sqlite.StatementCache;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -41,6 +44,8 @@ final class SqliteDatabase extends PooledDatabase {
   private final Bulkhead longWrites = new Bulkhead(MAX_LONG_WRITES, CONNECTION_TIMEOUT_MS);
   private final DiskReserve reserve;
   private final OpenFile openFile;
+  /** Null if the database was opened for reading. */
+  private HighWaterMark mark;
 
   private SqliteDatabase(String url, Tables tables, HikariDataSource writePool, HikariDataSource readPool) {
     super(DatabaseKind.SQLITE, url, tables, writePool, readPool);
@@ -60,14 +65,30 @@ final class SqliteDatabase extends PooledDatabase {
   /** Starts the write pool, migrates the schema, and creates the database on that pool. Closes the pool on failure. */
   private static Database migrate(String url, Tables tables) {
     CompletableFuture<?> mappers = preloadMappers(DatabaseKind.SQLITE, tables);
+    Path file = SqliteUrl.file(url);
+    boolean created = PrivateFiles.createDatabase(file);
     HikariDataSource pool = DatabaseKind.start(writePoolConfig(url));
     try {
-      Migrations.run(SqliteUrl.file(url), pool);
+      // SQLite has written a header unless the URL's parameters led it to another file, which the migration reports for a missing file.
+      if (created && file.toFile().length() == 0) {
+        file.toFile().delete();
+      }
+      Migrations.run(file, pool);
       mappers.join();
-      return new SqliteDatabase(url, tables, pool, startReadPool(url));
+      return new SqliteDatabase(url, tables, pool, startReadPool(url)).withMark();
     } catch (RuntimeException failed) {
       pool.close();
       throw failed;
+    }
+  }
+
+  private Database withMark() {
+    try {
+      mark = new HighWaterMark(file(), () -> read(tx -> tx.mapper(FileMapper.class).position()));
+      return this;
+    } catch (IOException | ApiException | PersistenceException failed) {
+      close();
+      throw new CannotOpenDatabase("the database cannot be compared with its high-water mark: " + failed, failed);
     }
   }
 
@@ -116,8 +137,43 @@ final class SqliteDatabase extends PooledDatabase {
   <T> T write(Deadline deadline, LockWaits.Wait wait, Function<Transaction, T> work) {
     return writer.afterOthers(deadline, () -> execute(deadline, writePool, wait, tx -> {
       writer.hasBegun();
-      return work.apply(tx);
+      long changesBefore = totalChanges(tx);
+      T result = work.apply(tx);
+      // Counting an empty transaction would cost an fsync, and counting in a restored file would hide the restore.
+      if (totalChanges(tx) != changesBefore && !mark.isAhead()) {
+        countCommit(tx);
+      }
+      return result;
     }));
+  }
+
+  private static long totalChanges(Transaction tx) {
+    try {
+      return tx.session().getConnection().unwrap(SQLiteConnection.class).getDatabase().total_changes();
+    } catch (SQLException failed) {
+      throw new PersistenceException(failed);
+    }
+  }
+
+  private void countCommit(Transaction tx) {
+    long commits = tx.mapper(FileMapper.class).countCommit(mark.commits());
+    tx.onCommit(() -> mark.advanceTo(commits));
+  }
+
+  @Override
+  public void guardAgainstRestore() {
+    if (mark.isAhead()) {
+      throw CannotOpenDatabase.restored(
+          "the database is older than its high-water mark " + mark.file() + ", so it was restored or lost its -wal file");
+    }
+  }
+
+  @Override
+  public void acceptRestore() {
+    inTransaction(tx -> {
+      countCommit(tx);
+      return null;
+    });
   }
 
   @Override

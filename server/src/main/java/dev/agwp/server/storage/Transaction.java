@@ -1,7 +1,9 @@
 package dev.agwp.server.storage;
 
 import dev.agwp.server.storage.postgresql.LockWaits;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.apache.ibatis.session.SqlSession;
@@ -11,6 +13,7 @@ public final class Transaction {
   private final SqlSession session;
   private final Tables tables;
   private final Map<Class<?>, Participant> participants = new LinkedHashMap<>();
+  private final List<Runnable> commitActions = new ArrayList<>();
   /** Null in that of a probe. */
   private LockWaits.Wait wait;
 
@@ -31,6 +34,11 @@ public final class Transaction {
   /** The one of this transaction, from now on with a part in its end. */
   public <P extends Participant> P participant(Class<P> type) {
     return type.cast(participants.computeIfAbsent(type, tables::participant));
+  }
+
+  /** Runs the action after a successful commit, before the participants are notified. */
+  void onCommit(Runnable action) {
+    commitActions.add(action);
   }
 
   Transaction begun(LockWaits.Wait wait) {
@@ -64,6 +72,7 @@ public final class Transaction {
   }
 
   void afterCommit() {
+    commitActions.forEach(Runnable::run);
     participants.values().forEach(Participant::afterCommit);
   }
 

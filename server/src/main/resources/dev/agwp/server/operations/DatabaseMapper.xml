@@ -11,7 +11,7 @@
       'audit_pending_event_id_seq', 'audit_segment', 'audit_unsealed', 'had_archive', 'integration', 'integration_path', 'job', 'job_change',
       'job_count', 'job_count_now', 'job_dependency', 'job_ended', 'job_ended_change', 'job_ended_now', 'job_label', 'late_job', 'late_job_watch',
       'lease', 'lease_path', 'lease_repo', 'lease_ticket', 'lease_ticket_path', 'queue', 'queue_claims', 'removed_up_to', 'retention_turn',
-      'kept_key', 'queue_option', 'schedule', 'schema_history', 'unfenced_call', 'webhook', 'worker')
+      'kept_key', 'queue_option', 'restore_guard', 'schedule', 'schema_history', 'unfenced_call', 'webhook', 'worker')
   </sql>
 
   <select id="sizes" resultType="dev.agwp.server.operations.SizeRow" databaseId="postgresql">
@@ -220,6 +220,7 @@
        cross join lateral aclexplode(acl) as granted
         left join pg_roles on pg_roles.oid = grantee
        where is_ours
+         <if test="toEveryone">and (grantee = 0 or rolname in ('anon', 'authenticated'))</if>
          and privilege_type in ('SELECT', 'INSERT', 'UPDATE', 'DELETE', 'TRUNCATE')
          and case when grantee = 0 then true
                   when grantee = relowner or rolsuper or rolname = current_user then false

@@ -14,6 +14,13 @@
   <sql id="lock_row" databaseId="postgresql">for update</sql>
   <sql id="lock_row" databaseId="sqlite"/>
 
+  <!-- The fencing token of a job's next claim. A job that existed at a failover continues above the tokens that were lost (ADR-0032). -->
+  <sql id="next_token" databaseId="postgresql">
+    case when seq > (select floor_job_seq from restore_guard where id = 1) then attempts
+         else greatest(attempts, (select least(token_floor, 4294967294) from restore_guard where id = 1)) end + 1
+  </sql>
+  <sql id="next_token" databaseId="sqlite">attempts + 1</sql>
+
   <sql id="skip_locked" databaseId="postgresql">for update skip locked</sql>
   <sql id="skip_locked" databaseId="sqlite"/>
 

@@ -1,8 +1,10 @@
 package dev.agwp.server.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.Api;
@@ -17,7 +19,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The warning about other roles that can access the tables. */
+/** Other roles that can access the tables, and row-level security that hides them. */
 @CiTier
 final class ExposedTablesTest {
   private static final String WARNING = "other roles can read or write";
@@ -69,6 +71,44 @@ final class ExposedTablesTest {
       database.change("alter table job owner to " + server);
 
       assertThat(fixes(url)).singleElement().asString().endsWith("from " + group + ";");
+    }
+  }
+
+  @Test
+  void server_does_not_start_while_every_role_can_read_a_table() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      database.change("grant select on job to public; grant select on queue to " + role(database) + "; create table invoice (n int)");
+      String fix = "revoke all on public.job from public;";
+
+      assertThatThrownBy(database::serve).isInstanceOf(CannotOpenDatabase.class).hasMessageEndingWith(fix);
+
+      database.change(fix);
+      database.serve().aQueuedJob();
+    }
+  }
+
+  @Test
+  void server_does_not_start_while_the_anonymous_role_of_a_data_api_can_read_a_table() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      database.change("create role anon; grant select on job to anon");
+
+      assertThatThrownBy(database::serve).isInstanceOf(CannotOpenDatabase.class).hasMessageEndingWith("from anon;");
+    }
+  }
+
+  @Test
+  void row_level_security_stops_a_start_and_hides_no_rows_from_a_running_server() {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      String server = role(database);
+      database.change("grant pg_read_all_data, pg_write_all_data to " + server);
+      database.change("alter database " + database.rows("select current_database()").get(0) + " set role = " + server);
+      Api api = database.serve();
+      String jobId = api.aQueuedJob();
+
+      database.change("set role none; alter table access_token enable row level security; alter table job enable row level security");
+
+      assertThatThrownBy(database::serve).isInstanceOf(CannotOpenDatabase.class).hasMessageContainingAll("access_token, job", "bypassrls");
+      assertThat(api.get("/v1/jobs/" + jobId).status()).isEqualTo(500);
     }
   }
 

@@ -49,6 +49,21 @@ final class PostgresSetUpTest {
   }
 
   @Test
+  void commits_are_durable_unless_the_url_sets_synchronous_commit() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql()) {
+      set(database, "synchronous_commit = off");
+      assertThat(settings(database.url(), "synchronous_commit")).containsExactly("on");
+      assertThat(settings(database.url() + "&options=-c%20synchronous_commit=off", "synchronous_commit")).containsExactly("off");
+
+      set(database, "synchronous_commit = local");
+      assertThat(settings(database.url(), "synchronous_commit")).containsExactly("on");
+
+      set(database, "synchronous_commit = remote_apply");
+      assertThat(settings(database.url(), "synchronous_commit")).containsExactly("remote_apply");
+    }
+  }
+
+  @Test
   void options_in_the_url_change_the_settings_that_they_name_and_no_others() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql()) {
       String url = database.url() + "&options=-c%20deadlock_timeout=2s%20--statement-timeout=1min%20-cjit=on%20-c%20enable_sort=on";
@@ -196,10 +211,10 @@ final class PostgresSetUpTest {
     try (TestDatabase database = TestDatabase.emptyPostgresql("encoding 'LATIN1' locale 'C'"); TestDatabase usual = TestDatabase.postgresql()) {
       AgwpDatabase.open(database.url()).close();
       database.change("alter table job_ended_change replica identity default; " + PUBLISH);
-      List.of("synchronous_commit = off", "track_counts = off", "default_transaction_read_only = on").forEach(each -> set(database, each));
+      List.of("track_counts = off", "default_transaction_read_only = on").forEach(each -> set(database, each));
 
-      assertThat(warnings(usual.url() + "&options=-c%20synchronous_commit=on")).isEmpty();
-      assertThat(warnings(database.url())).hasSize(5).asString()
+      assertThat(warnings(usual.url())).isEmpty();
+      assertThat(warnings(database.url() + "&options=-c%20synchronous_commit=off")).hasSize(5).asString()
           .contains("read-only", "LATIN1", "synchronous_commit", "track_counts", "replica identity full");
     }
   }
@@ -210,7 +225,7 @@ final class PostgresSetUpTest {
     String grants =
         Files.readString(Path.of("docs/postgresql.md")).replaceAll("(?s).*```sql\n(grant .*?)```.*", "$1").replace("to agwp", "to " + role);
     try (TestDatabase database = TestDatabase.postgresql()) {
-      String url = database.url().replaceFirst("user=\\w+", "user=" + role) + "&options=-c%20synchronous_commit=on";
+      String url = database.url().replaceFirst("user=\\w+", "user=" + role);
       database.change("create role " + role + " login connection limit 30; " + grants + "; create table of_an_upgrade (n int)");
       assertThat(warnings(url)).isEmpty();
 
@@ -233,7 +248,7 @@ final class PostgresSetUpTest {
           + "and (relkind in ('r', 'v') or relname = 'audit_pending_event_id_seq') order by relname");
       database.change("create role " + role + " login; create table invoice (n int); alter table invoice enable row level security");
 
-      assertThat(warnings(database.url().replaceFirst("user=\\w+", "user=" + role) + "&options=-c%20synchronous_commit=on"))
+      assertThat(warnings(database.url().replaceFirst("user=\\w+", "user=" + role)))
           .singleElement().asString().startsWith("this role lacks rights to " + String.join(", ", ours) + ", so calls");
     }
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.Main;
 import dev.agwp.server.testing.AgwpCommand;
 import dev.agwp.server.testing.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
@@ -12,6 +13,7 @@ import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.TestPostgresql;
 import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Command;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
@@ -45,7 +47,7 @@ final class ProviderUrlTest {
     postgres = TestPostgresql.start();
     database = TestDatabase.emptyIn(postgres);
     Certificates certificates = new Certificates(directory);
-    certificates.sign("db", "RSA", "CN=db", "dns:localhost");
+    certificates.sign("db", "RSA", "CN=db", "dns:localhost,dns:db.test");
     certificates.writeChain("ca", directory.resolve("ca.crt"));
     certificates.writeChain("db", directory.resolve("db.crt"));
     certificates.writeKey("db", directory.resolve("db.key"));
@@ -115,6 +117,27 @@ final class ProviderUrlTest {
     assertRejected(url("localhost", "sslmode=require&sslrootcert=" + directory.resolve("other.crt")), "SSL error");
     assertRejected(url("localhost", "sslrootcert=system"), "SSL error");
     assertRejected(url("127.0.0.1", "sslmode=verify-full&sslrootcert=" + directory.resolve("ca.crt")), "could not be verified");
+  }
+
+  @Test
+  void certificate_of_a_remote_host_is_verified_unless_the_url_sets_a_mode() throws IOException {
+    String ca = "sslrootcert=" + directory.resolve("ca.crt");
+    String[] trustStore = {"-Djavax.net.ssl.trustStore=" + directory.resolve("keys.p12"), "-Djavax.net.ssl.trustStorePassword=secret"};
+
+    assertThat(connectByName("jdbc:postgresql://db.test:" + postgres.getPort() + "/own?user=postgres").output())
+        .contains("SSL error", "sslrootcert=FILE");
+    assertThat(connectByName(url("impostor.test", ca)).output()).contains("could not be verified");
+    assertThat(connectByName(url("db.test", ""), trustStore).status()).isZero();
+    assertThat(connectByName(url("impostor.test", "sslmode=require")).status()).isZero();
+  }
+
+  /** Runs in a JVM that resolves two names to the test's PostgreSQL. */
+  private static Command.Finished connectByName(String url, String... javaOptions) throws IOException {
+    Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost db.test impostor.test\n");
+    List<String> command = new ArrayList<>(Command.java(javaOptions));
+    command.addAll(List.of("-Djdk.net.hosts.file=" + hosts, "-cp", System.getProperty("java.class.path"), Main.class.getName()));
+    command.addAll(List.of("token", "list", "--db", url));
+    return Command.run(new ProcessBuilder(command));
   }
 
   @Test

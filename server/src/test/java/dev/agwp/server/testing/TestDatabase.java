@@ -93,8 +93,15 @@ public final class TestDatabase implements AutoCloseable {
     return isPostgresql() ? emptyPostgresql() : emptySqlite();
   }
 
-  /** What this database holds now, in another one: a backup that was restored. No server may have it open. */
+  /** A restored backup that a server cannot detect, as if it had been taken before any server started. No server may have this database open. */
   public TestDatabase restoredBackup() {
+    TestDatabase copy = copy();
+    copy.change("update restore_guard set system_id = null, object_ids = null, timeline = null");
+    return copy;
+  }
+
+  /** What this database holds now, in another one. No server may have it open. */
+  public TestDatabase copy() {
     if (isPostgresql()) {
       closeReader();
       return postgresql(name(this));
@@ -149,6 +156,11 @@ public final class TestDatabase implements AutoCloseable {
   /** Starts a server on a free port; call it again for a replica. */
   public Api serve() {
     return serve(AccessOptions.DEFAULTS);
+  }
+
+  /** Starts a server on a cluster of the test's own. The caller closes it. */
+  public static AgwpServer serve(InstalledPostgres postgres) {
+    return new TestDatabase("PostgreSQL", postgres.url()).serve().server();
   }
 
   /** As {@link #serve}, with options of access. */

@@ -22,6 +22,10 @@ import java.util.stream.Stream;
 public final class HistoryCheck {
   /** How far apart two readings of one clock may be. */
   public static final long CLOCK_MS = 100;
+  /** How far a failover advances fencing tokens. */
+  static final long FAILOVER_STEP = 1_000_000;
+  /** A lost claim holds its job for a whole lease, so few fit before a failover. */
+  private static final int MAX_HIDDEN_CLAIMS = 3;
   private static final Set<Action> HOLDING = Set.of(Action.CLAIM, Action.HEARTBEAT);
   /** Of leases of jobs and of files. */
   private static final long LEASE_MS = JobCalls.LEASE_SECONDS * 1_000L;
@@ -82,14 +86,16 @@ public final class HistoryCheck {
     if (one == null) {
       return calls.stream().anyMatch(Call::isOk) ? "was there, and is gone" : null;
     }
-    List<Call> lost = lostClaims(calls);
+    long[] highest = highestTokens(calls);
+    List<Call> lost = lostClaims(calls, highest);
     // The workers of the SDKs do not tell what they asked for in vain.
     if (one.told("queue").startsWith(JobCalls.QUEUES)) {
       lostClaims.addAndGet(lost.size());
     }
     boolean isEnqueued = calls.stream().anyMatch(call -> call.action() == Action.ENQUEUE);
     JobRules rules = new JobRules(isEnqueued, one.toldNumber("max_attempts"), LEASE_MS, one.told().has("timeout_seconds"));
-    return new Linearization<>(rules, Stream.concat(calls.stream().filter(HistoryCheck::constrainsJob), lost.stream()).toList()).fault();
+    Stream<Call> unseen = Stream.concat(lost.stream(), hiddenClaims(calls, highest));
+    return new Linearization<>(rules, Stream.concat(calls.stream().filter(HistoryCheck::constrainsJob), unseen).toList()).fault();
   }
 
   /** Appends and reruns never change the job, so they matter only through their responses. */
@@ -107,13 +113,27 @@ public final class HistoryCheck {
     };
   }
 
+  /** The highest token that a response shows before the first failover, and after each; the token floor if there is none. */
+  private static long[] highestTokens(List<Call> calls) {
+    long[] seen = calls.stream().filter(Call::isOk).mapToLong(call -> call.toldNumber("attempts")).toArray();
+    return LongStream.rangeClosed(0, LongStream.of(seen).max().orElse(0) / FAILOVER_STEP)
+        .map(failovers -> LongStream.of(seen).filter(token -> token / FAILOVER_STEP == failovers).max().orElse(failovers * FAILOVER_STEP)).toArray();
+  }
+
   /** A claim for each token that nobody was given: its answer was lost. */
-  private static List<Call> lostClaims(List<Call> calls) {
+  private static List<Call> lostClaims(List<Call> calls, long[] highest) {
     Set<Long> given = calls.stream().filter(call -> call.action() == Action.CLAIM).map(Call::token).collect(toSet());
-    long last = calls.stream().filter(Call::isOk).mapToLong(call -> call.toldNumber("attempts")).max().orElse(0);
-    return LongStream.rangeClosed(1, last).filter(token -> !given.contains(token))
-        .mapToObj(token -> new Call(calls.get(0).subject(), Action.CLAIM, null, token, null, null, 0, Call.NEVER, Answer.UNKNOWN,
-            MissingNode.getInstance()))
-        .toList();
+    return LongStream.of(highest).flatMap(last -> LongStream.rangeClosed(last - last % FAILOVER_STEP + 1, last))
+        .filter(token -> !given.contains(token)).mapToObj(token -> unknownClaim(calls, token)).toList();
+  }
+
+  /** Claims that may have been lost directly before a failover, whose jump hides the gap in the tokens. */
+  private static Stream<Call> hiddenClaims(List<Call> calls, long[] highest) {
+    return LongStream.of(highest).limit(highest.length - 1L).flatMap(last -> LongStream.rangeClosed(last + 1, last + MAX_HIDDEN_CLAIMS))
+        .mapToObj(token -> unknownClaim(calls, token));
+  }
+
+  private static Call unknownClaim(List<Call> calls, long token) {
+    return new Call(calls.get(0).subject(), Action.CLAIM, null, token, null, null, 0, Call.NEVER, Answer.UNKNOWN, MissingNode.getInstance());
   }
 }

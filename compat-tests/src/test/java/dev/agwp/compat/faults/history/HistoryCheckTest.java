@@ -54,6 +54,13 @@ final class HistoryCheckTest {
   }
 
   @Test
+  void a_token_may_jump_only_to_the_floor_of_a_failover() {
+    assertThat(faults(claim(2_100, 1_000_001), claim(3_200, 1_000_002))).isEmpty();
+    assertThat(faults(claim(2_100, 1_000_001), claim(3_200, 2))).isNotEmpty();
+    assertThat(faults(claim(2_100, 1_000_002))).isNotEmpty();
+  }
+
+  @Test
   void appends_are_fenced_like_heartbeats() {
     assertThat(faults(claim(2_100, 2), rejected(Action.APPEND_LOG, 2_200, 1))).isEmpty();
     assertThat(faults(claim(2_100, 2), append(2_200, 0, "aa", 2))).singleElement().asString().startsWith("job: APPEND_LOG");

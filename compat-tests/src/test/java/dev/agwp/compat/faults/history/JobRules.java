@@ -51,15 +51,16 @@ public final class JobRules implements Rules<JobState> {
   }
 
   private Stream<JobState> claimed(JobState before, Call call) {
-    if (call.token() != before.attempts() + 1) {
+    boolean isFirstAfterFailover = call.token() > before.attempts() && call.token() % HistoryCheck.FAILOVER_STEP == 1;
+    if (call.token() != before.attempts() + 1 && !isFirstAfterFailover) {
       return Stream.empty();
     }
     if (!call.isOk()) {
-      return before.canBeClaimedAt(Long.MAX_VALUE) ? Stream.of(before.claimed(null, before.freeAtMs(), 0)) : Stream.empty();
+      return before.canBeClaimedAt(Long.MAX_VALUE) ? Stream.of(before.claimed(call.token(), null, before.freeAtMs(), 0)) : Stream.empty();
     }
     long untilMs = call.toldMs("lease_expires_at");
     return before.canBeClaimedAt(untilMs == 0 ? Long.MAX_VALUE : untilMs - leaseMs)
-        ? Stream.of(before.claimed(call.by(), untilMs, call.deadlineMs())).filter(JobState::isWithinDeadline) : Stream.empty();
+        ? Stream.of(before.claimed(call.token(), call.by(), untilMs, call.deadlineMs())).filter(JobState::isWithinDeadline) : Stream.empty();
   }
 
   /** What a call does that is applied; nothing where it cannot be. */

@@ -55,8 +55,8 @@ record JobState(Phase phase, long attempts, long used, long usedMax, String hold
         : new JobState(Phase.QUEUED, attempts, used, usedMax, null, endedAtMs + delayMs, 0, TIMEOUT);
   }
 
-  JobState claimed(String by, long untilMs, long newDeadlineMs) {
-    return new JobState(Phase.CLAIMED, attempts + 1, used + 1, usedMax, by, untilMs, newDeadlineMs, null);
+  JobState claimed(long token, String by, long untilMs, long newDeadlineMs) {
+    return new JobState(Phase.CLAIMED, token, used + 1, usedMax, by, untilMs, newDeadlineMs, null);
   }
 
   JobState until(long untilMs) {

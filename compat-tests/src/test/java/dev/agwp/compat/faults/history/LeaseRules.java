@@ -37,14 +37,16 @@ final class LeaseRules implements Rules<LeaseState> {
       return before.isHeld() ? Stream.of(before) : Stream.empty();
     }
     if (!call.isOk()) {
-      return Stream.of(before.given(call, 0));
+      return Stream.of(before.given(before.token() + 1, call, 0));
     }
     long untilMs = call.toldMs("expires_at");
-    if (before.isHeld() && before.token() == call.token() && call.by().equals(before.holder()) && call.requestId().equals(before.requestId())) {
-      return Stream.of(before.until(untilMs));
+    // Negative if the token fell. The jump of a failover does not count.
+    long advance = call.token() < before.token() ? -1 : (call.token() - before.token()) % HistoryCheck.FAILOVER_STEP;
+    if (before.isHeld() && advance == 0 && call.by().equals(before.holder()) && call.requestId().equals(before.requestId())) {
+      return Stream.of(before.given(call.token(), call, untilMs));
     }
     boolean free = !before.isHeld() || call.toldMs("acquired_at") >= before.untilMs();
-    return free && call.token() == before.token() + 1 ? Stream.of(before.given(call, untilMs)) : Stream.empty();
+    return free && advance == 1 ? Stream.of(before.given(call.token(), call, untilMs)) : Stream.empty();
   }
 
   /** A lease that has run out lets nothing in, though it may still be renewed: only the database knows whether it has. */

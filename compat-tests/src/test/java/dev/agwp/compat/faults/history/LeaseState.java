@@ -24,8 +24,8 @@ record LeaseState(long token, String holder, String requestId, long untilMs, Set
     return isHeld() && Objects.equals(call.token(), token) && call.by().equals(holder);
   }
 
-  LeaseState given(Call call, long newUntilMs) {
-    return new LeaseState(token + 1, call.by(), call.requestId(), newUntilMs, released, sequence);
+  LeaseState given(long newToken, Call call, long newUntilMs) {
+    return new LeaseState(newToken, call.by(), call.requestId(), newUntilMs, released, sequence);
   }
 
   LeaseState until(long newUntilMs) {

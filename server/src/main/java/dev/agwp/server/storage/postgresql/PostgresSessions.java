@@ -19,6 +19,11 @@ import org.postgresql.PGProperty;
 public final class PostgresSessions {
   /** A statement after a lock must see what was committed while it waited: else a limit of a queue is counted too low. */
   private static final String READ_COMMITTED = "set default_transaction_isolation = 'read committed'";
+  /** A query fails if row-level security applies to it, because hidden rows would be treated as missing. */
+  private static final String NO_HIDDEN_ROWS = "set row_security = off";
+  /** A commit waits for the disk and for any synchronous standby. The remote_write and remote_apply levels do so too, and are kept. */
+  private static final String DURABLE_COMMITS = "select set_config('synchronous_commit', "
+      + "regexp_replace(current_setting('synchronous_commit'), '^(off|local)$', 'on'), false)";
   /** Slightly above statement_timeout, which a frozen database does not enforce. */
   public static final int SOCKET_TIMEOUT_SECONDS = 17;
   private static final String APPLICATION_NAME = "agwp-server";
@@ -65,11 +70,12 @@ public final class PostgresSessions {
    * @param then statements that each connection runs too
    */
   public DataSource dataSource(Properties driver, List<String> settings, String... then) {
-    String ofUrl = Driver.parseURL(url, null).getProperty(PGProperty.OPTIONS.getName(), "").toLowerCase(Locale.ROOT).replace('-', '_');
+    Stream<String> durability = isSetByUrl("synchronous_commit") ? Stream.empty() : Stream.of(DURABLE_COMMITS);
     Stream<String> sets = settings.stream().map(setting -> setting.split("="))
-        .filter(setting -> !ofUrl.matches("(?s).*(\\s|_c|__)" + setting[0] + "=.*"))
+        .filter(setting -> !isSetByUrl(setting[0]))
         .map(setting -> "set " + setting[0] + " = '" + setting[1] + "'");
-    String first = Stream.concat(Stream.concat(sets, Stream.of(READ_COMMITTED)), Stream.of(then)).collect(joining("; "));
+    String first = Stream.of(durability, sets, Stream.of(READ_COMMITTED, NO_HIDDEN_ROWS), Stream.of(then)).flatMap(statements -> statements)
+        .collect(joining("; "));
     driver.putIfAbsent(PGProperty.APPLICATION_NAME.getName(), APPLICATION_NAME);
     // Not by the pool, which would allow a slow database half a second for it.
     return new UnpooledDataSource(Driver.class.getName(), url, driver) {
@@ -94,5 +100,10 @@ public final class PostgresSessions {
         }
       }
     };
+  }
+
+  private boolean isSetByUrl(String setting) {
+    String options = Driver.parseURL(url, null).getProperty(PGProperty.OPTIONS.getName(), "").toLowerCase(Locale.ROOT).replace('-', '_');
+    return options.matches("(?s).*(\\s|_c|__)" + setting + "=.*");
   }
 }

@@ -9,4 +9,12 @@ public interface FileMapper {
 
   /** How many pages are free beyond what is soon needed again; 0 too where the file cannot get smaller. */
   int excessPages(@Param("keptBytes") long keptBytes);
+
+  /** @param logId the ID of the audit log, which a database shares only with its copies */
+  record Position(String logId, long commits) {}
+
+  Position position();
+
+  /** Counts this transaction, and returns the new count, which exceeds {@code above}. */
+  long countCommit(@Param("above") long above);
 }

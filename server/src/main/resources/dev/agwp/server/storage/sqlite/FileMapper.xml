@@ -13,4 +13,15 @@
       from pragma_freelist_count, pragma_page_count, pragma_page_size, pragma_auto_vacuum
   </select>
 
+  <select id="position" resultType="dev.agwp.server.storage.sqlite.FileMapper$Position" databaseId="sqlite">
+    select coalesce((select log_id from audit_head), '') as log_id, commits
+      from restore_guard
+  </select>
+
+  <select id="countCommit" resultType="_long" affectData="true" flushCache="true" databaseId="sqlite">
+    update restore_guard
+       set commits = max(commits, #{above}) + 1
+    returning commits
+  </select>
+
 </mapper>
