@@ -39,15 +39,29 @@ func call[T any](ctx context.Context, t *transport, op operation) (*T, error) {
 	if t.idempotentEnqueue {
 		op.body = withRequestIDs(op.body)
 	}
-	body, err := t.tries(ctx, op, "application/json")
+	response, err := t.tries(ctx, op, "application/json")
 	if err != nil {
 		return nil, err
 	}
-	return read[T](t, body)
+	result, err := read[T](t, response.body)
+	if err != nil {
+		return nil, err
+	}
+	if err := t.checkIgnoredFields(op, response, result); err != nil {
+		return nil, err
+	}
+	return result, nil
 }
 
 func callForBytes(ctx context.Context, t *transport, op operation) ([]byte, error) {
-	return t.tries(ctx, op, "*/*")
+	response, err := t.tries(ctx, op, "*/*")
+	if err != nil {
+		return nil, err
+	}
+	if err := t.checkIgnoredFields(op, response, response.body); err != nil {
+		return nil, err
+	}
+	return response.body, nil
 }
 
 func read[T any](t *transport, body []byte) (*T, error) {

@@ -74,7 +74,7 @@ func (c *Client) AcquireFileLease(ctx context.Context, options FileLeaseOptions)
 	if options.Grace < 0 {
 		return nil, fmt.Errorf("agwp: grace must not be negative, got %v", options.Grace)
 	}
-	l := &FileLease{client: c, holder: options.Holder, ttl: ttl, grace: min(options.Grace, ttl/4), renewedAt: time.Now()}
+	l := &FileLease{client: c.lenient(), holder: options.Holder, ttl: ttl, grace: min(options.Grace, ttl/4), renewedAt: time.Now()}
 	if err := l.acquire(ctx, options); err != nil {
 		return nil, err
 	}

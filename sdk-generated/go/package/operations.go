@@ -9,6 +9,9 @@ import (
 	"time"
 )
 
+// contractVersion is the version of the contract, which differs from that of the module.
+const contractVersion = "2.0.0-dev.0"
+
 /*
 GetPermissions: Get the caller's permissions.
 

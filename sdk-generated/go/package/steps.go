@@ -158,7 +158,12 @@ func (c *claim) findStep(ctx context.Context, name string, pageToken *string) (f
 func (c *claim) saveStep(ctx context.Context, request SaveStepRequest) (saved *SaveStepResponse, err error) {
 	request.Worker, request.FencingToken = c.label, c.fencingToken()
 	err = c.sendStepRequest(ctx, request.Wait != nil, func() (err error) {
-		if saved, err = c.steps.store.SaveStep(ctx, c.job.JobId, request); err == nil && saved.Waiting {
+		saved, err = c.steps.store.SaveStep(ctx, c.job.JobId, request)
+		var applied *IgnoredFieldsError
+		if errors.As(err, &applied) {
+			saved, _ = applied.Result.(*SaveStepResponse)
+		}
+		if saved != nil && saved.Waiting {
 			c.stop("it waits for its children", ErrWaitingForChildren)
 		}
 		return err

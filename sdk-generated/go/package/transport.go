@@ -44,6 +44,8 @@ type transport struct {
 	idempotentEnqueue bool
 	// A pointer, so that copies of the transport share the result of a probe.
 	support *serverSupport
+	// If set, ignored fields cause this warning instead of an error.
+	ignoredFieldsWarning *throttle
 }
 
 var userOfURL = regexp.MustCompile(`^([^/@]*//)?.*@`)
@@ -95,7 +97,7 @@ type answer struct {
 	body   []byte
 }
 
-func (t *transport) tries(ctx context.Context, op operation, accept string) ([]byte, error) {
+func (t *transport) tries(ctx context.Context, op operation, accept string) (*answer, error) {
 	target, body, err := op.written()
 	if err != nil {
 		return nil, err
@@ -111,7 +113,7 @@ func (t *transport) tries(ctx context.Context, op operation, accept string) ([]b
 			}
 		}
 		if err == nil && got.status >= 200 && got.status < 300 {
-			return got.body, nil
+			return got, nil
 		}
 		problem := t.problem(ctx, got, err)
 		if op.ofHolder {
@@ -137,6 +139,7 @@ func (t *transport) once(ctx context.Context, op operation, target string, body 
 	}
 	request.Header.Set("Accept", accept)
 	request.Header.Set("User-Agent", "agwp-go/"+Version)
+	request.Header.Set("Agwp-Contract", contractVersion)
 	if op.body != nil {
 		request.Header.Set("Content-Type", "application/json")
 	}

@@ -166,6 +166,7 @@ func NewWorker(client *Client, label string, queues []string, handler Handler, o
 	if err := check(client, label, queues, handler, chosen); err != nil {
 		return nil, err
 	}
+	client = client.lenient()
 	w := &Worker{
 		client:  client,
 		label:   label,
@@ -389,7 +390,7 @@ func (w *Worker) hold(run *session, got received, stopHandler context.CancelCaus
 		heartbeats:   run.heartbeats,
 		stopHandler:  stopHandler,
 		unreachable:  &w.unreachable,
-		steps:        newSteps(w.client),
+		steps:        newSteps(w.client.strict()),
 		leaseEnds:    time.Now().Add(w.reports.lease),
 	}
 	c.log = newLogUploader(run.reporting, w.client, c)

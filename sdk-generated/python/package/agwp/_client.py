@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 import os
 import re
 import ssl
@@ -17,6 +18,7 @@ from agwp._connection import Breaker
 from agwp._errors import AgwpError
 from agwp._generated.operations import Operations
 from agwp._polling import PollSchedule
+from agwp._throttle import ThrottledWarning
 from agwp._token import Bearer, Token, is_safe_at
 from agwp._transport import Transport
 
@@ -58,6 +60,7 @@ class Client(Operations):
     """
 
     _passes_proxies_by = False
+    _ignored_fields_warning: Optional[ThrottledWarning] = None
 
     def __init__(
         self,
@@ -125,11 +128,27 @@ class Client(Operations):
         self.close()
 
     def _call(self, call: Call[A]) -> A:
-        return self._transport.carry(call)
+        return self._transport.carry(call, None, self._ignored_fields_warning)
 
 
 def transport_of(client: Client) -> Transport:
     return client._transport  # pyright: ignore[reportPrivateUsage]  # Hidden from users, not from its own module.
+
+
+def lenient(client: Client) -> Client:
+    """Returns a client that logs ignored fields instead of raising, because a worker or a file lease must act on every applied request."""
+    return _with_warning(client, ThrottledWarning("%s"))
+
+
+def strict(client: Client) -> Client:
+    """Reverses :func:`lenient`, for the calls that a handler makes."""
+    return _with_warning(client, None)
+
+
+def _with_warning(client: Client, warning: Optional[ThrottledWarning]) -> Client:
+    derived = copy.copy(client)
+    derived._ignored_fields_warning = warning  # pyright: ignore[reportPrivateUsage]  # Private only to users.
+    return derived
 
 
 class BreakableCalls(Operations):
@@ -138,6 +157,7 @@ class BreakableCalls(Operations):
     def __init__(self, client: Client, breaker: Breaker) -> None:
         self._transport = transport_of(client)
         self._breaker = breaker
+        self._ignored_fields_warning = client._ignored_fields_warning  # pyright: ignore[reportPrivateUsage]  # Private only to users.
 
     def _call(self, call: Call[A]) -> A:
-        return self._transport.carry(call, self._breaker)
+        return self._transport.carry(call, self._breaker, self._ignored_fields_warning)

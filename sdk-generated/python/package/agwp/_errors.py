@@ -74,6 +74,23 @@ class LostClaim(AgwpError):
     """The caller does not hold the job (any more): stop working on it."""
 
 
+class IgnoredFieldsError(AgwpError):
+    """The server applied the request without fields that it does not know. Do not retry the call; upgrade the server.
+
+    ``code`` is ``unimplemented``, ``reason`` is ``ignored_fields``, and ``status`` is that of the successful response.
+
+    Attributes:
+        fields: the ignored fields and query parameters, such as ``jobs[0].timezone``. A last item ``...`` stands for more.
+        result: the response that the operation would have returned.
+    """
+
+    def __init__(self, operation: str, fields: Sequence[str], result: Any, *, status: int, request_id: Optional[str] = None) -> None:
+        detail = f"{operation} was applied, but the server ignored fields that it does not know: {', '.join(fields)}. Upgrade the server."
+        super().__init__(detail, code="unimplemented", reason="ignored_fields", status=status, request_id=request_id)
+        self.fields: Tuple[str, ...] = tuple(fields)
+        self.result: Any = result
+
+
 def field_errors_in(problem: Dict[str, Any]) -> List[FieldError]:
     # A proxy on the way may answer with a page of its own, so nothing is taken for granted.
     errors = problem.get("errors")

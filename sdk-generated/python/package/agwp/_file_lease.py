@@ -13,7 +13,7 @@ from typing import Callable
 
 from typing_extensions import Self
 
-from agwp._client import BreakableCalls, Client, transport_of
+from agwp._client import BreakableCalls, Client, lenient, transport_of
 from agwp._connection import Breaker
 from agwp._errors import AgwpError, NoAnswer, is_page_of_proxy, may_pass
 from agwp._generated.messages import AcquireLeaseRequest, Lease, RenewLeaseRequest
@@ -66,7 +66,7 @@ class FileLease:
             raise ValueError(f"max_wait and grace must be 0 or more, got {max_wait} and {grace}")
         # All tries share one request ID, because a try whose response was lost may have acquired the lease.
         self._request = AcquireLeaseRequest(repo=repo, holder=holder, paths=list(paths), ttl_seconds=ttl_seconds, request_id=str(uuid.uuid4()))
-        self._client = client
+        self._client = lenient(client)
         self._transport = transport_of(client)
         self._ttl = ttl_seconds
         self._max_wait = max_wait

@@ -15,6 +15,7 @@ from agwp._connection import Breaker
 from agwp._enqueueing import jobs_in
 from agwp._generated.messages import EnqueueJobRequest, Job
 from agwp._job_type import JobType
+from agwp._server_version import Response
 from agwp._token import Bearer
 from agwp._transport import Transport
 
@@ -31,14 +32,14 @@ class _MemoryTransport(Transport):
         self.lock = threading.Lock()
         self.requests: list[dict[str, Any]] = []
 
-    def _try(self, call: Call[Any], target: str, body: bytes | None, within: float, breaker: Breaker | None) -> bytes:
+    def _try(self, call: Call[Any], target: str, body: bytes | None, within: float, breaker: Breaker | None) -> Response:
         requests = jobs_in(call, None if body is None else json.loads(body))
         if not requests:
             raise NotImplementedError(f"a recording client can only enqueue jobs; use a TestServer for {call.method} {call.path}")
         with self.lock:
             self.requests += requests
         jobs = [_queued(request) for request in requests]
-        return json.dumps(jobs[0] if call.answer is Job else {"jobs": jobs}).encode()
+        return Response(200, {}, json.dumps(jobs[0] if call.answer is Job else {"jobs": jobs}).encode())
 
 
 def _queued(request: dict[str, Any]) -> dict[str, Any]:

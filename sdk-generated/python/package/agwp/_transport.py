@@ -19,8 +19,10 @@ from agwp._call import Call, positive
 from agwp._connection import Alarms, Breaker, call_within
 from agwp._enqueueing import jobs_in, prepare_enqueue
 from agwp._errors import AccessRefused, AgwpError, LostClaim, NoAnswer, field_errors_in, is_loss, is_page_of_proxy, retry_after, with_retry_after
+from agwp._ignored_fields import CONTRACT_VERSION, ignored_fields_error
 from agwp._pools import pools_for
 from agwp._server_version import Response, ServerVersionCheck
+from agwp._throttle import ThrottledWarning
 from agwp._token import Bearer, NoToken, forget_variables
 
 if TYPE_CHECKING:
@@ -84,7 +86,7 @@ class Transport:
         self._closed = threading.Event()
         self._pools: Callable[[], urllib3.PoolManager] = lambda: pools_for(server, authorities, direct)
         self._of_process = _OfProcess(os.getpid(), Alarms(), self._pools())
-        self._headers = {"User-Agent": f"agwp-python/{__version__}"}
+        self._headers = {"User-Agent": f"agwp-python/{__version__}", "Agwp-Contract": CONTRACT_VERSION}
 
     def _own(self) -> _OfProcess:
         """After a fork the sockets are the parent's too, so that each would read answers of the other, and the thread of the alarms is gone."""
@@ -100,15 +102,19 @@ class Transport:
         self._closed.set()
         self._own().connections.clear()
 
-    def carry(self, call: Call[A], breaker: Optional[Breaker] = None) -> A:
-        """Tries the call until it is answered, or may not be repeated, or is broken off."""
+    def carry(self, call: Call[A], breaker: Optional[Breaker] = None, ignored_fields_warning: Optional[ThrottledWarning] = None) -> A:
+        """Tries the call until it is answered, or may not be repeated, or is broken off.
+
+        With ``ignored_fields_warning``, an :class:`IgnoredFieldsError` is logged instead of raised.
+        """
         # Not at the top: it brings pydantic, which takes longer than all the rest, and a client may be made and never called.
         from agwp._message import Page, follow_by, in_json, json_of, to_send
 
         # Before the first try: what cannot be written is the caller's error, and no answer that did not come.
         parameters = {} if call.parameters is None else in_json(call.parameters)
         sent = None if call.body is None else to_send(call.body)
-        repeat = prepare_enqueue(jobs_in(call, sent), self._idempotent_enqueue) or call.may_repeat(sent)
+        jobs = jobs_in(call, sent)
+        repeat = prepare_enqueue(jobs, self._idempotent_enqueue) or call.may_repeat(sent)
         body = None if sent is None else json_of(sent).encode()
         within = self._request_timeout if call.timeout is None else positive("timeout", call.timeout)
         if call.waits is not None:
@@ -119,9 +125,14 @@ class Transport:
         while True:
             tries += 1
             try:
-                answer = self._read(call.answer, self._try(call, _target(call.path, parameters), body, within, breaker))
+                response = self._try(call, _target(call.path, parameters), body, within, breaker)
+                answer = self._read(call.answer, response.body)
                 if isinstance(answer, Page):
                     follow_by(answer, lambda following: self._page_after(call, following, breaker))
+                if ignored := ignored_fields_error(call.operation, response, answer, self._idempotent_enqueue or not jobs):
+                    if ignored_fields_warning is None:
+                        raise ignored
+                    ignored_fields_warning.log(ignored)
                 return answer
             except _Failed as failed:
                 forget_variables(failed, of_caller)
@@ -142,7 +153,7 @@ class Transport:
             raise NoAnswer("the same page came again; see that no cache or proxy before the server ignores the query")
         return page
 
-    def _try(self, call: Call[Any], target: str, body: Optional[bytes], within: float, breaker: Optional[Breaker]) -> bytes:
+    def _try(self, call: Call[Any], target: str, body: Optional[bytes], within: float, breaker: Optional[Breaker]) -> Response:
         def probe() -> Optional[Response]:
             try:
                 return self._send("GET", "/", "application/json", None, min(within, self._request_timeout), breaker)
@@ -153,7 +164,7 @@ class Transport:
         response = self._send(call.method, target, "*/*" if call.answer is bytes else "application/json", body, within, breaker)
         self._version.after(call, response, probe)
         if 200 <= response.status < 300:
-            return response.body
+            return response
         if response.status < 400:
             raise _Failed(NoAnswer(f"{self._server} returned an invalid API response: status {response.status}{_CHECK_THE_URL}"))
         problem = with_retry_after(self._problem(response), _seconds_asked(response))

@@ -7,6 +7,7 @@ use hyper::Uri;
 use rustls::RootCertStore;
 
 use crate::error::in_range;
+use crate::throttle::Throttle;
 use crate::token::{Token, bearer};
 use crate::transport::Transport;
 use crate::{BoxError, Error, trust};
@@ -23,6 +24,8 @@ pub struct Client {
     pub(crate) transport: Arc<Transport>,
     pub(crate) patience: Patience,
     pub(crate) idempotent_enqueue: bool,
+    /// If set, ignored fields cause a warning instead of an error.
+    pub(crate) ignored_fields_warning: Option<Arc<Throttle>>,
 }
 
 /// How long and how often a call is tried.
@@ -70,7 +73,7 @@ impl Client {
 
     /// For another runtime: a connection is served by the runtime that opened it.
     pub(crate) fn with_own_connections(&self) -> Self {
-        Self { transport: Arc::new(self.transport.with_own_connections()), ..*self }
+        Self { transport: Arc::new(self.transport.with_own_connections()), ..self.clone() }
     }
 }
 
@@ -163,7 +166,12 @@ impl ClientBuilder {
             None => RootCertStore::empty(),
         };
         let transport = Transport::new(self.server.trim_end_matches('/'), self.token, self.connect_timeout, trust::tls(authorities)?);
-        Ok(Client { transport: Arc::new(transport), patience: self.patience, idempotent_enqueue: self.idempotent_enqueue })
+        Ok(Client {
+            transport: Arc::new(transport),
+            patience: self.patience,
+            idempotent_enqueue: self.idempotent_enqueue,
+            ignored_fields_warning: None,
+        })
     }
 }
 

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use crate::IgnoredFields;
 use crate::models::{Code, FieldError, Job, JobResult, JobState, Reason};
 use crate::server_support::is_too_old;
 
@@ -44,6 +45,8 @@ pub enum Error {
     NotPassed(Box<Job>),
     /// The awaited job has another type, or its result does not decode. The string is the message.
     InvalidResult(Box<Job>, String),
+    /// The server applied the request without fields that it does not know. Do not retry the call; upgrade the server.
+    IgnoredFields(Box<IgnoredFields>),
 }
 
 /// What the server said when it refused a call.
@@ -181,6 +184,7 @@ impl fmt::Display for Error {
             Self::Invalid(detail) | Self::InvalidResult(_, detail) => detail,
             Self::Unfinished(job) => return write!(to, "job {} has not finished", job.job_id),
             Self::NotPassed(job) => return write_not_passed(to, job),
+            Self::IgnoredFields(ignored) => return write!(to, "{ignored}"),
             Self::LostLease(why) => return write!(to, "the file lease was lost: {why}"),
             Self::WaitingForChildren => "the job waits for its children",
             Self::UnfencedServer => {

@@ -53,7 +53,7 @@ impl FileLease {
         paths: impl IntoIterator<Item = impl Into<String>>,
     ) -> FileLeaseBuilder {
         let request = AcquireLeaseRequest::new(repo, paths, holder);
-        FileLeaseBuilder { client: client.clone(), request, ttl_seconds: 60, max_wait: Duration::ZERO, grace: Duration::ZERO }
+        FileLeaseBuilder { client: client.lenient(), request, ttl_seconds: 60, max_wait: Duration::ZERO, grace: Duration::ZERO }
     }
 
     /// The lease as it was granted.

@@ -8,7 +8,7 @@ use crate::Error;
 const INTERVAL: Duration = Duration::from_secs(60);
 
 /// Allows one warning a minute.
-#[derive(Default)]
+#[derive(Debug, Default)]
 pub(crate) struct Throttle(Mutex<Option<Instant>>);
 
 impl Throttle {

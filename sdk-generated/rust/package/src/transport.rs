@@ -20,7 +20,7 @@ use crate::error::causes;
 use crate::message::random;
 use crate::server_support::{ServerSupport, too_old};
 use crate::token::{NoToken, Token};
-use crate::{BoxError, Code, Error, Reason, Refusal, trust};
+use crate::{BoxError, Code, Error, Reason, Refusal, VERSION, ignored_fields, trust};
 
 const FIRST_PAUSE: Duration = Duration::from_millis(100);
 const PAUSE_MAX: Duration = Duration::from_secs(10);
@@ -106,7 +106,7 @@ impl Transport {
                 _ => {}
             }
             let failure = match result {
-                Ok(Ok(answer)) if answer.status().is_success() => return Ok(answer.into_body()),
+                Ok(Ok(answer)) if answer.status().is_success() => return ignored_fields::check(call, answer),
                 Ok(Ok(answer)) => self.refused(call, &answer),
                 Ok(Err(failure)) => failure,
                 Err(_) => self.unanswered(Fate::NotKnown, "the request timed out", None),
@@ -135,7 +135,7 @@ impl Transport {
 
     /// A redirect is not followed: it is not of the contract, and could turn a POST into a GET.
     async fn once(&self, call: &Call, address: &Uri, accept: &'static str) -> Result<Response<Bytes>, Failure> {
-        let mut request = Request::builder().method(&call.method).uri(address);
+        let mut request = Request::builder().method(&call.method).uri(address).header("agwp-contract", VERSION);
         request = request.header(ACCEPT, accept).header(USER_AGENT, concat!("agwp-rust/", env!("CARGO_PKG_VERSION")));
         if call.body.is_some() {
             request = request.header(CONTENT_TYPE, "application/json");

@@ -12,6 +12,14 @@ const CLIENT_OPTIONS = {
     name: 'the options of AgwpClient',
     fields: ['requestTimeoutSeconds', 'triesMax', 'token', 'allowInsecureToken', 'caFile', 'idempotentEnqueue'],
 };
+/** @internal Warns of ignored fields instead of throwing, because a worker or a file lease must act on every applied request. */
+export class LenientClient extends Operations {
+    connection;
+    constructor(client) {
+        super(client.caller.lenient());
+        this.connection = client.connection;
+    }
+}
 /**
  * A client of one server, with a method for each operation of the contract.
  *
@@ -25,6 +33,8 @@ const CLIENT_OPTIONS = {
 export class AgwpClient extends Operations {
     /** @internal */
     connection;
+    /** @internal */
+    caller;
     constructor(server, options = {}, send) {
         const base = baseOf(server);
         const given = checked(CLIENT_OPTIONS, options);
@@ -33,7 +43,9 @@ export class AgwpClient extends Operations {
         }
         const trusting = given.caFile === undefined ? undefined : fetchTrusting(given.caFile);
         const bearer = new Bearer(given.token);
-        super(new Caller(new Transport(base, bearer, base.startsWith('https:') ? trusting : send), given, given.idempotentEnqueue));
+        const caller = new Caller(new Transport(base, bearer, base.startsWith('https:') ? trusting : send), given, given.idempotentEnqueue);
+        super(caller);
+        this.caller = caller;
         this.connection = { server: base, caFile: given.caFile, bearer };
     }
     /**

@@ -58,6 +58,23 @@ export class LostClaim extends AgwpError {
     /** @internal */
     static name = 'LostClaim';
 }
+/**
+ * The server applied the request without fields that it does not know. Do not retry the call; upgrade the server. `code` is `unimplemented`,
+ * `reason` is `ignored_fields`, and `status` is that of the successful response.
+ */
+export class IgnoredFieldsError extends AgwpError {
+    /** @internal */
+    static name = 'IgnoredFieldsError';
+    /** The ignored fields and query parameters by their names on the wire, such as `jobs[0].timezone`. A last item `...` stands for more. */
+    fields;
+    constructor(operation, fields, result, status, requestId) {
+        const detail = `${operation} was applied, but the server ignored fields that it does not know: ${fields.join(', ')}. Upgrade the server.`;
+        super({ status, code: 'unimplemented', reason: 'ignored_fields', detail, fieldErrors: [], requestId });
+        this.fields = fields;
+        // Not enumerable, so that logging the error does not print a payload or a secret.
+        Object.defineProperty(this, 'result', { value: result });
+    }
+}
 /** No answer came, so whether the server did it is not known; `code` is `unavailable` and `status` 0. */
 export class NoAnswer extends AgwpError {
     /** @internal */

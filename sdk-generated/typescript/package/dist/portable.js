@@ -2,7 +2,7 @@
 
 export { InvalidResult, JobNotFinished, JobNotPassed, ResultError, resultOf } from './await-result.js';
 export { AgwpClient } from './client.js';
-export { AccessRefused, AgwpError, LostClaim, NoAnswer } from './errors.js';
+export { AccessRefused, AgwpError, IgnoredFieldsError, LostClaim, NoAnswer } from './errors.js';
 export { defineJob } from './job-type.js';
 export { parseJson, writeJson } from './json.js';
 export { unchecked } from './typed-result.js';

@@ -1,12 +1,14 @@
 import type { CallOptions, Paged, StoredAttestation } from './call.js';
 import { camelCase, checked, integer, positiveSeconds } from './check.js';
-import { prepareEnqueue } from './enqueueing.js';
+import { isEnqueue, prepareEnqueue } from './enqueueing.js';
 import { NoAnswer } from './errors.js';
+import { checkIgnoredFields } from './ignored-fields.js';
 import { checkedMessage } from './requests.js';
 import type { Fields, Shape } from './requests.js';
 import type { RequestOpts } from './runtime.js';
 import { SHAPES } from './shapes.js';
 import type { Plan, Transport } from './transport.js';
+import { throttledWarning } from './warnings.js';
 
 const REQUEST_TIMEOUT_SECONDS_MAX = 86_400;
 const TRIES_MAX_MAX = 100;
@@ -48,11 +50,19 @@ export class Caller {
   readonly #transport: Transport;
   readonly #limits: Limits;
   readonly #idempotentEnqueue: boolean;
+  #warnIgnoredFields: Plan['warnIgnoredFields'];
 
   constructor(transport: Transport, limits: Partial<Limits>, idempotentEnqueue = false) {
     this.#idempotentEnqueue = idempotentEnqueue;
     this.#transport = transport;
     this.#limits = limitsOf(limits, LIMITS_DEFAULT);
+  }
+
+  /** Returns a caller that warns of ignored fields instead of throwing. */
+  lenient(): Caller {
+    const derived = new Caller(this.#transport, this.#limits, this.#idempotentEnqueue);
+    derived.#warnIgnoredFields = throttledWarning();
+    return derived;
   }
 
   async json<T>(call: Call, read: (json: unknown) => T): Promise<T> {
@@ -67,7 +77,7 @@ export class Caller {
   async bytes(call: Call): Promise<StoredAttestation> {
     const { request, plan } = await this.#prepared(call);
     const answer = await this.#transport.call(request, { Accept: '*/*' }, plan);
-    return { mediaType: answer.headers.get('Content-Type') ?? 'application/octet-stream', body: answer.body };
+    return checkIgnoredFields(plan, answer, { mediaType: answer.headers.get('Content-Type') ?? 'application/octet-stream', body: answer.body });
   }
 
   pages<Page extends Fields, Item>(call: Call, read: (json: unknown) => Page, paging: Paging): Paged<Page, Item> {
@@ -103,6 +113,8 @@ export class Caller {
       operation: call.name,
       repeatSafe: prepareEnqueue(call.name, request.body, this.#idempotentEnqueue) || mayRepeat(call, request),
       ofHolder: call.ofHolder,
+      generatesRequestIds: this.#idempotentEnqueue || !isEnqueue(call.name),
+      warnIgnoredFields: this.#warnIgnoredFields,
       timeoutMs: (limits.requestTimeoutSeconds + Math.max(0, waitSeconds)) * 1000,
       triesMax: limits.triesMax,
       signal: options.signal,

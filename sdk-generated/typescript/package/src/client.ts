@@ -48,6 +48,16 @@ export interface Connection {
   readonly bearer: Bearer;
 }
 
+/** @internal Warns of ignored fields instead of throwing, because a worker or a file lease must act on every applied request. */
+export class LenientClient extends Operations {
+  readonly connection: Connection;
+
+  constructor(client: AgwpClient) {
+    super(client.caller.lenient());
+    this.connection = client.connection;
+  }
+}
+
 /**
  * A client of one server, with a method for each operation of the contract.
  *
@@ -61,6 +71,8 @@ export interface Connection {
 export class AgwpClient extends Operations {
   /** @internal */
   readonly connection: Connection;
+  /** @internal */
+  readonly caller: Caller;
 
   /**
    * @param server where it is reached, for example `http://127.0.0.1:8080`
@@ -78,7 +90,9 @@ export class AgwpClient extends Operations {
     }
     const trusting = given.caFile === undefined ? undefined : fetchTrusting(given.caFile);
     const bearer = new Bearer(given.token);
-    super(new Caller(new Transport(base, bearer, base.startsWith('https:') ? trusting : send), given, given.idempotentEnqueue));
+    const caller = new Caller(new Transport(base, bearer, base.startsWith('https:') ? trusting : send), given, given.idempotentEnqueue);
+    super(caller);
+    this.caller = caller;
     this.connection = { server: base, caFile: given.caFile, bearer };
   }
 

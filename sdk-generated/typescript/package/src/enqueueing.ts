@@ -1,12 +1,16 @@
 import type { Fields } from './requests.js';
 
+export function isEnqueue(operation: string): boolean {
+  return operation === 'enqueueJob' || operation === 'enqueueJobs';
+}
+
 /**
  * Adds the missing request IDs if the client generates them. Returns whether the operation enqueues jobs, and each has a request ID.
  *
  * @param body the request as it is sent, which is a copy of the caller's
  */
 export function prepareEnqueue(operation: string, body: Fields, generatesIds: boolean): boolean {
-  if (operation !== 'enqueueJob' && operation !== 'enqueueJobs') {
+  if (!isEnqueue(operation)) {
     return false;
   }
   const jobs: Fields[] = operation === 'enqueueJobs' ? body.jobs : [body];

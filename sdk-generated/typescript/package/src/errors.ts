@@ -79,6 +79,27 @@ export class LostClaim extends AgwpError {
   static readonly name: string = 'LostClaim';
 }
 
+/**
+ * The server applied the request without fields that it does not know. Do not retry the call; upgrade the server. `code` is `unimplemented`,
+ * `reason` is `ignored_fields`, and `status` is that of the successful response.
+ */
+export class IgnoredFieldsError extends AgwpError {
+  /** @internal */
+  static readonly name: string = 'IgnoredFieldsError';
+  /** The ignored fields and query parameters by their names on the wire, such as `jobs[0].timezone`. A last item `...` stands for more. */
+  readonly fields: readonly string[];
+  /** The response that the operation would have returned. */
+  declare readonly result: unknown;
+
+  constructor(operation: string, fields: readonly string[], result: unknown, status: number, requestId?: string) {
+    const detail = `${operation} was applied, but the server ignored fields that it does not know: ${fields.join(', ')}. Upgrade the server.`;
+    super({ status, code: 'unimplemented', reason: 'ignored_fields', detail, fieldErrors: [], requestId });
+    this.fields = fields;
+    // Not enumerable, so that logging the error does not print a payload or a secret.
+    Object.defineProperty(this, 'result', { value: result });
+  }
+}
+
 /** No answer came, so whether the server did it is not known; `code` is `unavailable` and `status` 0. */
 export class NoAnswer extends AgwpError {
   /** @internal */

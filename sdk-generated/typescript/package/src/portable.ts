@@ -4,7 +4,7 @@ export { InvalidResult, JobNotFinished, JobNotPassed, ResultError, resultOf } fr
 export type { CallOptions, Paged, StoredAttestation } from './call.js';
 export { AgwpClient } from './client.js';
 export type { ClientOptions } from './client.js';
-export { AccessRefused, AgwpError, LostClaim, NoAnswer } from './errors.js';
+export { AccessRefused, AgwpError, IgnoredFieldsError, LostClaim, NoAnswer } from './errors.js';
 export { defineJob } from './job-type.js';
 export type { AsJson, DefinedJobType, JobDefinition, JobFields, JobType, PayloadSchema, StrictJobDefinition, Validated } from './job-type.js';
 export { parseJson, writeJson } from './json.js';

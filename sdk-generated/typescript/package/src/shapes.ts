@@ -2,6 +2,8 @@
 
 import type { Shape } from './requests.js';
 
+export const CONTRACT_VERSION: string = '2.0.0-dev.0';
+
 export const SHAPES: Record<string, Shape> = {
   AcquireLeaseRequest: {
     repo: { required: true, },

@@ -1,5 +1,6 @@
 import { AccessRefused, AgwpError, isPageOfProxy, LostClaim, NoAnswer } from './errors.js';
 import type { FieldError } from './errors.js';
+import { checkIgnoredFields } from './ignored-fields.js';
 import { parseJson, writeJson } from './json.js';
 import { pause } from './pause.js';
 import { objectIn } from './reply.js';
@@ -7,6 +8,7 @@ import type { Reply } from './reply.js';
 import { querystring } from './runtime.js';
 import type { RequestOpts } from './runtime.js';
 import { ServerVersionCheck } from './server-version.js';
+import { CONTRACT_VERSION } from './shapes.js';
 import type { Bearer } from './token.js';
 import type { Fetch } from './trust.js';
 
@@ -36,6 +38,9 @@ export interface Plan {
   readonly repeatSafe: boolean;
   /** Whether a refusal can mean that the caller's claim is lost. */
   readonly ofHolder?: boolean;
+  readonly generatesRequestIds: boolean;
+  /** If set, ignored fields cause this warning instead of an error. */
+  readonly warnIgnoredFields: ((message: string) => void) | undefined;
   readonly timeoutMs: number;
   readonly triesMax: number;
   readonly signal?: AbortSignal | undefined;
@@ -61,15 +66,17 @@ export class Transport {
 
   async json<T>(request: RequestOpts, plan: Plan, read: (json: any) => T): Promise<T> {
     const answer = await this.call(request, { Accept: 'application/json' }, plan);
+    let result: T;
     try {
       const json = parseJson(new TextDecoder().decode(answer.body));
       if (typeof json !== 'object' || json === null || Array.isArray(json)) {
         throw new TypeError('no JSON object');
       }
-      return read(json);
+      result = read(json);
     } catch (unreadable) {
       throw new NoAnswer(`${this.base} returned an invalid API response: ${String(unreadable)}${CHECK_THE_URL}`, unreadable);
     }
+    return checkIgnoredFields(plan, answer, result);
   }
 
   async call(request: RequestOpts, headers: Record<string, string>, plan: Plan): Promise<Reply> {
@@ -121,7 +128,7 @@ export class Transport {
       authorization = await Promise.race([this.bearer.headers(), rejectedBy(stop.signal)]);
       const response = await this.send(this.base + request.path + (query === '' ? '' : `?${query}`), {
         method: request.method,
-        headers: { ...request.headers, ...headers, ...authorization },
+        headers: { ...request.headers, ...headers, 'Agwp-Contract': CONTRACT_VERSION, ...authorization },
         body: sent,
         // The contract knows no redirects, and a followed one would change the method of a call.
         redirect: 'manual',

@@ -6,7 +6,8 @@ import random
 import threading
 from typing import TYPE_CHECKING, Callable, TypeVar
 
-from agwp._errors import AgwpError, LostClaim, is_page_of_proxy, may_pass, retry_after
+from agwp._client import strict
+from agwp._errors import AgwpError, IgnoredFieldsError, LostClaim, is_page_of_proxy, may_pass, retry_after
 from agwp._generated.messages import EnqueueJobRequest, FindStepRequest, FindStepResponse, Job, SaveStepRequest, SaveStepResponse, Step
 from agwp._worker.steps import WaitingForChildren
 
@@ -52,7 +53,7 @@ class ServerSteps:
         return self._fenced(lambda: self._retrying(lambda: claim.client.find_step(claim.job.job_id, request, tries_max=1)))
 
     def _save(self, request: SaveStepRequest) -> SaveStepResponse:
-        return self._retrying(lambda: self._claim.client.save_step(self._claim.job.job_id, request, tries_max=1))
+        return self._retrying(lambda: strict(self._claim.client).save_step(self._claim.job.job_id, request, tries_max=1))
 
     def _save_and_wait(self, request: SaveStepRequest) -> None:
         with self._releasing:
@@ -60,6 +61,9 @@ class ServerSteps:
             self._claim.begin_wait()
             try:
                 released = self._save(request).waiting
+            except IgnoredFieldsError as applied:
+                released = applied.result.waiting
+                raise
             finally:
                 self._claim.end_wait(released)
 

@@ -16,7 +16,7 @@ from importlib import import_module
 from types import TracebackType
 from typing import Any, Callable, Dict, List, NoReturn, Optional, Sequence, Set, Type
 
-from agwp._client import BreakableCalls, Client
+from agwp._client import BreakableCalls, Client, lenient
 from agwp._connection import Breaker
 from agwp._errors import AgwpError, UnfencedServer, is_page_of_proxy, may_pass, retry_after
 from agwp._generated.messages import ClaimJobRequest, ClaimNext, Job, ReleaseJobRequest
@@ -148,7 +148,7 @@ class Worker:
         _require(not is_async(handler), "the handler is async: use an AsyncWorker")
         _require(not inspect.iscoroutinefunction(client.close), "the client is an AsyncClient: use a Client, or an AsyncWorker")
         _require(grace >= 0, f"grace must not be negative, got {grace}")
-        self._client = client
+        self._client = client = lenient(client)
         self._label = label
         self._queues = list(queues)
         self._handler = handler

@@ -98,7 +98,7 @@ impl Session {
         phase: watch::Sender<Phase>,
         events: mpsc::UnboundedSender<Event>,
     ) -> Self {
-        let (handler_client, client) = (client.clone(), client.with_own_connections());
+        let (handler_client, client) = (client.clone(), client.with_own_connections().lenient());
         let lease = Duration::from_secs(options.lease_seconds.into());
         let heartbeats = Arc::new(Heartbeats::new(client.clone(), lease));
         let reports = Reports::new(&client, &options.label, lease);

@@ -179,11 +179,16 @@ impl Steps {
                 StepStore::Memory(steps) => steps.save(&claim.job.job_id, &request),
             }
         })
-        .await?;
-        if saved.waiting {
+        .await;
+        let is_released = match &saved {
+            Ok(saved) => saved.waiting,
+            Err(Error::IgnoredFields(applied)) => applied.result().is_some_and(|saved: SaveStepResponse| saved.waiting),
+            Err(_) => false,
+        };
+        if is_released {
             claim.wait_for_children();
         }
-        Ok(saved)
+        saved
     }
 }
 

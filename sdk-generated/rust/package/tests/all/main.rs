@@ -5,6 +5,7 @@ mod attestation;
 mod calls;
 mod fencing_guard;
 mod file_lease;
+mod ignored_fields;
 mod job_types;
 mod pipeline;
 mod programs;

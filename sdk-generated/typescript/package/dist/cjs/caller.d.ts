@@ -43,6 +43,8 @@ export interface Paging {
 export declare class Caller {
     #private;
     constructor(transport: Transport, limits: Partial<Limits>, idempotentEnqueue?: boolean);
+    /** Returns a caller that warns of ignored fields instead of throwing. */
+    lenient(): Caller;
     json<T>(call: Call, read: (json: unknown) => T): Promise<T>;
     bytes(call: Call): Promise<StoredAttestation>;
     pages<Page extends Fields, Item>(call: Call, read: (json: unknown) => Page, paging: Paging): Paged<Page, Item>;

@@ -6,8 +6,10 @@ exports.Caller = void 0;
 const check_js_1 = require("./check.js");
 const enqueueing_js_1 = require("./enqueueing.js");
 const errors_js_1 = require("./errors.js");
+const ignored_fields_js_1 = require("./ignored-fields.js");
 const requests_js_1 = require("./requests.js");
 const shapes_js_1 = require("./shapes.js");
+const warnings_js_1 = require("./warnings.js");
 const REQUEST_TIMEOUT_SECONDS_MAX = 86_400;
 const TRIES_MAX_MAX = 100;
 const LIMITS_DEFAULT = { requestTimeoutSeconds: 30, triesMax: 5 };
@@ -17,10 +19,17 @@ class Caller {
     #transport;
     #limits;
     #idempotentEnqueue;
+    #warnIgnoredFields;
     constructor(transport, limits, idempotentEnqueue = false) {
         this.#idempotentEnqueue = idempotentEnqueue;
         this.#transport = transport;
         this.#limits = limitsOf(limits, LIMITS_DEFAULT);
+    }
+    /** Returns a caller that warns of ignored fields instead of throwing. */
+    lenient() {
+        const derived = new Caller(this.#transport, this.#limits, this.#idempotentEnqueue);
+        derived.#warnIgnoredFields = (0, warnings_js_1.throttledWarning)();
+        return derived;
     }
     async json(call, read) {
         const { request, plan } = await this.#prepared(call);
@@ -33,7 +42,7 @@ class Caller {
     async bytes(call) {
         const { request, plan } = await this.#prepared(call);
         const answer = await this.#transport.call(request, { Accept: '*/*' }, plan);
-        return { mediaType: answer.headers.get('Content-Type') ?? 'application/octet-stream', body: answer.body };
+        return (0, ignored_fields_js_1.checkIgnoredFields)(plan, answer, { mediaType: answer.headers.get('Content-Type') ?? 'application/octet-stream', body: answer.body });
     }
     pages(call, read, paging) {
         const first = this.json(call, read);
@@ -67,6 +76,8 @@ class Caller {
             operation: call.name,
             repeatSafe: (0, enqueueing_js_1.prepareEnqueue)(call.name, request.body, this.#idempotentEnqueue) || mayRepeat(call, request),
             ofHolder: call.ofHolder,
+            generatesRequestIds: this.#idempotentEnqueue || !(0, enqueueing_js_1.isEnqueue)(call.name),
+            warnIgnoredFields: this.#warnIgnoredFields,
             timeoutMs: (limits.requestTimeoutSeconds + Math.max(0, waitSeconds)) * 1000,
             triesMax: limits.triesMax,
             signal: options.signal,

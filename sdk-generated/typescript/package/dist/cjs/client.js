@@ -2,7 +2,7 @@
 
 "use strict";
 Object.defineProperty(exports, "__esModule", { value: true });
-exports.AgwpClient = void 0;
+exports.AgwpClient = exports.LenientClient = void 0;
 const _trust_1 = require("./trust.js");
 const await_job_js_1 = require("./await-job.js");
 const await_result_js_1 = require("./await-result.js");
@@ -15,6 +15,15 @@ const CLIENT_OPTIONS = {
     name: 'the options of AgwpClient',
     fields: ['requestTimeoutSeconds', 'triesMax', 'token', 'allowInsecureToken', 'caFile', 'idempotentEnqueue'],
 };
+/** @internal Warns of ignored fields instead of throwing, because a worker or a file lease must act on every applied request. */
+class LenientClient extends operations_js_1.Operations {
+    connection;
+    constructor(client) {
+        super(client.caller.lenient());
+        this.connection = client.connection;
+    }
+}
+exports.LenientClient = LenientClient;
 /**
  * A client of one server, with a method for each operation of the contract.
  *
@@ -28,6 +37,8 @@ const CLIENT_OPTIONS = {
 class AgwpClient extends operations_js_1.Operations {
     /** @internal */
     connection;
+    /** @internal */
+    caller;
     constructor(server, options = {}, send) {
         const base = baseOf(server);
         const given = (0, check_js_1.checked)(CLIENT_OPTIONS, options);
@@ -36,7 +47,9 @@ class AgwpClient extends operations_js_1.Operations {
         }
         const trusting = given.caFile === undefined ? undefined : (0, _trust_1.fetchTrusting)(given.caFile);
         const bearer = new token_js_1.Bearer(given.token);
-        super(new caller_js_1.Caller(new transport_js_1.Transport(base, bearer, base.startsWith('https:') ? trusting : send), given, given.idempotentEnqueue));
+        const caller = new caller_js_1.Caller(new transport_js_1.Transport(base, bearer, base.startsWith('https:') ? trusting : send), given, given.idempotentEnqueue);
+        super(caller);
+        this.caller = caller;
         this.connection = { server: base, caFile: given.caFile, bearer };
     }
     /**

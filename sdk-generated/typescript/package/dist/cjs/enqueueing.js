@@ -2,14 +2,18 @@
 
 "use strict";
 Object.defineProperty(exports, "__esModule", { value: true });
+exports.isEnqueue = isEnqueue;
 exports.prepareEnqueue = prepareEnqueue;
+function isEnqueue(operation) {
+    return operation === 'enqueueJob' || operation === 'enqueueJobs';
+}
 /**
  * Adds the missing request IDs if the client generates them. Returns whether the operation enqueues jobs, and each has a request ID.
  *
  * @param body the request as it is sent, which is a copy of the caller's
  */
 function prepareEnqueue(operation, body, generatesIds) {
-    if (operation !== 'enqueueJob' && operation !== 'enqueueJobs') {
+    if (!isEnqueue(operation)) {
         return false;
     }
     const jobs = operation === 'enqueueJobs' ? body.jobs : [body];

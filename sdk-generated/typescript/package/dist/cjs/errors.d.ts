@@ -48,6 +48,17 @@ export declare class AccessRefused extends AgwpError {
 /** The caller does not hold the job (any more): stop working on it. */
 export declare class LostClaim extends AgwpError {
 }
+/**
+ * The server applied the request without fields that it does not know. Do not retry the call; upgrade the server. `code` is `unimplemented`,
+ * `reason` is `ignored_fields`, and `status` is that of the successful response.
+ */
+export declare class IgnoredFieldsError extends AgwpError {
+    /** The ignored fields and query parameters by their names on the wire, such as `jobs[0].timezone`. A last item `...` stands for more. */
+    readonly fields: readonly string[];
+    /** The response that the operation would have returned. */
+    readonly result: unknown;
+    constructor(operation: string, fields: readonly string[], result: unknown, status: number, requestId?: string);
+}
 /** No answer came, so whether the server did it is not known; `code` is `unavailable` and `status` 0. */
 export declare class NoAnswer extends AgwpError {
     constructor(detail: string, cause?: unknown);

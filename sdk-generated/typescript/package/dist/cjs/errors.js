@@ -2,7 +2,7 @@
 
 "use strict";
 Object.defineProperty(exports, "__esModule", { value: true });
-exports.UnfencedServer = exports.NoAnswer = exports.LostClaim = exports.AccessRefused = exports.AgwpError = exports.SERVER_TOO_OLD = void 0;
+exports.UnfencedServer = exports.NoAnswer = exports.IgnoredFieldsError = exports.LostClaim = exports.AccessRefused = exports.AgwpError = exports.SERVER_TOO_OLD = void 0;
 exports.mayPass = mayPass;
 exports.isPageOfProxy = isPageOfProxy;
 exports.askedMs = askedMs;
@@ -68,6 +68,24 @@ class LostClaim extends AgwpError {
     static name = 'LostClaim';
 }
 exports.LostClaim = LostClaim;
+/**
+ * The server applied the request without fields that it does not know. Do not retry the call; upgrade the server. `code` is `unimplemented`,
+ * `reason` is `ignored_fields`, and `status` is that of the successful response.
+ */
+class IgnoredFieldsError extends AgwpError {
+    /** @internal */
+    static name = 'IgnoredFieldsError';
+    /** The ignored fields and query parameters by their names on the wire, such as `jobs[0].timezone`. A last item `...` stands for more. */
+    fields;
+    constructor(operation, fields, result, status, requestId) {
+        const detail = `${operation} was applied, but the server ignored fields that it does not know: ${fields.join(', ')}. Upgrade the server.`;
+        super({ status, code: 'unimplemented', reason: 'ignored_fields', detail, fieldErrors: [], requestId });
+        this.fields = fields;
+        // Not enumerable, so that logging the error does not print a payload or a secret.
+        Object.defineProperty(this, 'result', { value: result });
+    }
+}
+exports.IgnoredFieldsError = IgnoredFieldsError;
 /** No answer came, so whether the server did it is not known; `code` is `unavailable` and `status` 0. */
 class NoAnswer extends AgwpError {
     /** @internal */

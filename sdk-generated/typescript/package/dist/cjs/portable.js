@@ -16,7 +16,7 @@ var __exportStar = (this && this.__exportStar) || function(m, exports) {
     for (var p in m) if (p !== "default" && !Object.prototype.hasOwnProperty.call(exports, p)) __createBinding(exports, m, p);
 };
 Object.defineProperty(exports, "__esModule", { value: true });
-exports.unchecked = exports.writeJson = exports.parseJson = exports.defineJob = exports.NoAnswer = exports.LostClaim = exports.AgwpError = exports.AccessRefused = exports.AgwpClient = exports.resultOf = exports.ResultError = exports.JobNotPassed = exports.JobNotFinished = exports.InvalidResult = void 0;
+exports.unchecked = exports.writeJson = exports.parseJson = exports.defineJob = exports.NoAnswer = exports.LostClaim = exports.IgnoredFieldsError = exports.AgwpError = exports.AccessRefused = exports.AgwpClient = exports.resultOf = exports.ResultError = exports.JobNotPassed = exports.JobNotFinished = exports.InvalidResult = void 0;
 var await_result_js_1 = require("./await-result.js");
 Object.defineProperty(exports, "InvalidResult", { enumerable: true, get: function () { return await_result_js_1.InvalidResult; } });
 Object.defineProperty(exports, "JobNotFinished", { enumerable: true, get: function () { return await_result_js_1.JobNotFinished; } });
@@ -28,6 +28,7 @@ Object.defineProperty(exports, "AgwpClient", { enumerable: true, get: function (
 var errors_js_1 = require("./errors.js");
 Object.defineProperty(exports, "AccessRefused", { enumerable: true, get: function () { return errors_js_1.AccessRefused; } });
 Object.defineProperty(exports, "AgwpError", { enumerable: true, get: function () { return errors_js_1.AgwpError; } });
+Object.defineProperty(exports, "IgnoredFieldsError", { enumerable: true, get: function () { return errors_js_1.IgnoredFieldsError; } });
 Object.defineProperty(exports, "LostClaim", { enumerable: true, get: function () { return errors_js_1.LostClaim; } });
 Object.defineProperty(exports, "NoAnswer", { enumerable: true, get: function () { return errors_js_1.NoAnswer; } });
 var job_type_js_1 = require("./job-type.js");

@@ -2,7 +2,8 @@
 
 "use strict";
 Object.defineProperty(exports, "__esModule", { value: true });
-exports.SHAPES = void 0;
+exports.SHAPES = exports.CONTRACT_VERSION = void 0;
+exports.CONTRACT_VERSION = '2.0.0-dev.0';
 exports.SHAPES = {
     AcquireLeaseRequest: {
         repo: { required: true, },

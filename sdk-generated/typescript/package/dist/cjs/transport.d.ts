@@ -14,6 +14,9 @@ export interface Plan {
     readonly repeatSafe: boolean;
     /** Whether a refusal can mean that the caller's claim is lost. */
     readonly ofHolder?: boolean;
+    readonly generatesRequestIds: boolean;
+    /** If set, ignored fields cause this warning instead of an error. */
+    readonly warnIgnoredFields: ((message: string) => void) | undefined;
     readonly timeoutMs: number;
     readonly triesMax: number;
     readonly signal?: AbortSignal | undefined;

@@ -7,11 +7,13 @@ exports.isLoss = isLoss;
 exports.textIn = textIn;
 exports.fieldErrorsIn = fieldErrorsIn;
 const errors_js_1 = require("./errors.js");
+const ignored_fields_js_1 = require("./ignored-fields.js");
 const json_js_1 = require("./json.js");
 const pause_js_1 = require("./pause.js");
 const reply_js_1 = require("./reply.js");
 const runtime_js_1 = require("./runtime.js");
 const server_version_js_1 = require("./server-version.js");
+const shapes_js_1 = require("./shapes.js");
 const FIRST_PAUSE_MS = 100;
 const PAUSE_MS_MAX = 10_000;
 const TOO_MANY_REQUESTS = 429;
@@ -51,16 +53,18 @@ class Transport {
     }
     async json(request, plan, read) {
         const answer = await this.call(request, { Accept: 'application/json' }, plan);
+        let result;
         try {
             const json = (0, json_js_1.parseJson)(new TextDecoder().decode(answer.body));
             if (typeof json !== 'object' || json === null || Array.isArray(json)) {
                 throw new TypeError('no JSON object');
             }
-            return read(json);
+            result = read(json);
         }
         catch (unreadable) {
             throw new errors_js_1.NoAnswer(`${this.base} returned an invalid API response: ${String(unreadable)}${CHECK_THE_URL}`, unreadable);
         }
+        return (0, ignored_fields_js_1.checkIgnoredFields)(plan, answer, result);
     }
     async call(request, headers, plan) {
         // Before the first try: what cannot be written is the caller's error, and no answer that did not come.
@@ -109,7 +113,7 @@ class Transport {
             authorization = await Promise.race([this.bearer.headers(), rejectedBy(stop.signal)]);
             const response = await this.send(this.base + request.path + (query === '' ? '' : `?${query}`), {
                 method: request.method,
-                headers: { ...request.headers, ...headers, ...authorization },
+                headers: { ...request.headers, ...headers, 'Agwp-Contract': shapes_js_1.CONTRACT_VERSION, ...authorization },
                 body: sent,
                 // The contract knows no redirects, and a followed one would change the method of a call.
                 redirect: 'manual',

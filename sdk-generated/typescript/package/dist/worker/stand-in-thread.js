@@ -4,7 +4,7 @@
 import { receiveMessageOnPort, workerData } from 'node:worker_threads';
 import { againInMs, RAN_OUT } from './claim.js';
 // Not at its first use: by then a handler may have taken all file descriptors.
-import { AgwpClient } from '../client.js';
+import { AgwpClient, LenientClient } from '../client.js';
 import { askedMs, LostClaim } from '../errors.js';
 const MISSED_TICKS_MAX = 2;
 const PER_CALL_MAX = 100;
@@ -49,7 +49,8 @@ function keep(held) {
 }
 function connect() {
     // The client of the worker has judged whether the token may be sent there.
-    return new AgwpClient(server, { caFile, token: token === undefined ? undefined : () => token ?? '', allowInsecureToken: true, triesMax: 1 });
+    const options = { caFile, token: token === undefined ? undefined : () => token ?? '', allowInsecureToken: true, triesMax: 1 };
+    return new LenientClient(new AgwpClient(server, options));
 }
 /** Falls back to individual requests, as Heartbeats does. */
 async function beatTogether(batch) {

@@ -7,7 +7,7 @@ import { setMaxListeners } from 'node:events';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { types } from 'node:util';
 import { checked, integer } from '../check.js';
-import { AgwpClient } from '../client.js';
+import { AgwpClient, LenientClient } from '../client.js';
 import { AgwpError, isPageOfProxy, mayPass, UnfencedServer } from '../errors.js';
 import { pause, settlesWithin } from '../pause.js';
 import { unreachableWarning, warn } from '../warnings.js';
@@ -157,6 +157,8 @@ export class ClaimedJob {
  */
 export class Worker {
     #client;
+    /** Makes the calls of handlers, which receive every error. */
+    #stepClient;
     #label;
     #queues;
     #handler;
@@ -200,7 +202,8 @@ export class Worker {
         if (typeof given.handler !== 'function') {
             throw new TypeError('handler must be a function of a ClaimedJob');
         }
-        this.#client = client;
+        this.#client = new LenientClient(client);
+        this.#stepClient = client;
         this.#label = given.label;
         this.#queues = [...given.queues];
         this.#handler = given.handler;
@@ -220,11 +223,11 @@ export class Worker {
         if (prefetch > 0 || maxPendingReports > 0) {
             this.#pipeline = new Pipeline({ concurrency: this.#concurrency, prefetch, maxPendingReports }, { work: (claim, onReport) => this.#work(claim, onReport), release: (claim) => this.#release(claim), onRoom: () => this.#wake() });
         }
-        this.#heartbeats = new Heartbeats(client, this.#leaseSeconds, this.#pipeline !== undefined, (claim, problem) => {
+        this.#heartbeats = new Heartbeats(this.#client, this.#leaseSeconds, this.#pipeline !== undefined, (claim, problem) => {
             this.#warnUnreachable(problem);
             this.#hear(() => this.#listener.heartbeatFailed?.(claim.job, problem));
         });
-        this.#reports = new Reports(client, this.#leaseSeconds, this.#ended.signal);
+        this.#reports = new Reports(this.#client, this.#leaseSeconds, this.#ended.signal);
         // Every report that runs listens to them.
         setMaxListeners(0, this.#ended.signal, this.#closing.signal);
     }
@@ -460,7 +463,7 @@ export class Worker {
         return answer.nextJob === undefined ? undefined : this.#held(answer.nextJob, this.#isLate(sentMs, 0));
     }
     #outcome(claim) {
-        return outcomeOf((job) => this.#handler(job), new ClaimedJob(claim, () => new ServerSteps(this.#client, claim)), (thrown) => {
+        return outcomeOf((job) => this.#handler(job), new ClaimedJob(claim, () => new ServerSteps(this.#stepClient, claim)), (thrown) => {
             if (!claim.signal.aborted) {
                 this.#handlerFailed(claim, thrown);
             }

@@ -1,5 +1,6 @@
 import type { CallOptions } from '../call.js';
 import { checked, integer } from '../check.js';
+import { LenientClient } from '../client.js';
 import type { AgwpClient } from '../client.js';
 import { AgwpError, askedMs, isPageOfProxy, mayPass, NoAnswer } from '../errors.js';
 import type { Lease } from '../models/Lease.js';
@@ -42,7 +43,7 @@ export interface FileLeaseOptions {
 export class FileLease {
   /** The lease as the server granted it. */
   readonly lease: Lease;
-  readonly #client: AgwpClient;
+  readonly #client: LenientClient;
   readonly #holder: string;
   readonly #ttlMs: number;
   readonly #graceMs: number;
@@ -52,7 +53,7 @@ export class FileLease {
   #timer: ReturnType<typeof setTimeout> | undefined;
   #closed: Promise<void> | undefined;
 
-  private constructor(client: AgwpClient, lease: Lease, holder: string, ttlSeconds: number, graceSeconds: number, sinceMs: number) {
+  private constructor(client: LenientClient, lease: Lease, holder: string, ttlSeconds: number, graceSeconds: number, sinceMs: number) {
     this.lease = lease;
     this.#client = client;
     this.#holder = holder;
@@ -80,16 +81,17 @@ export class FileLease {
     const request = { repo, holder, paths: paths as string[], ttlSeconds, requestId: crypto.randomUUID() };
     const startMs = performance.now();
     const deadlineMs = startMs + maxWaitSeconds * 1000;
-    const held = (lease: Lease) => new FileLease(client, lease, holder, ttlSeconds, graceSeconds, startMs);
+    const lenient = new LenientClient(client);
+    const held = (lease: Lease) => new FileLease(lenient, lease, holder, ttlSeconds, graceSeconds, startMs);
     for (let waiting = false; ; waiting = true) {
       const waitSeconds = waiting ? Math.max(0, Math.min(WAIT_SECONDS_MAX, Math.ceil((deadlineMs - performance.now()) / 1000))) : 0;
       const call = { signal, requestTimeoutSeconds: RESPONSE_SECONDS };
       try {
-        return await held(await client.acquireLease({ ...request, waitSeconds }, waiting ? { ...call, triesMax: 1 } : call)).#start(call);
+        return await held(await lenient.acquireLease({ ...request, waitSeconds }, waiting ? { ...call, triesMax: 1 } : call)).#start(call);
       } catch (error) {
         if (signal?.aborted) {
           // The aborted request may have been granted. If it was not, this request gets a lease of one second at most.
-          const recovery = client.acquireLease({ ...request, ttlSeconds: 1 }, { triesMax: 1, requestTimeoutSeconds: RELEASE_TRY_SECONDS });
+          const recovery = lenient.acquireLease({ ...request, ttlSeconds: 1 }, { triesMax: 1, requestTimeoutSeconds: RELEASE_TRY_SECONDS });
           await recovery.then((lease) => held(lease).#release()).catch(() => {});
           throw error;
         }

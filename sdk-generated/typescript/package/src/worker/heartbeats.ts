@@ -1,4 +1,4 @@
-import type { AgwpClient } from '../client.js';
+import type { LenientClient } from '../client.js';
 import { askedMs } from '../errors.js';
 import type { AgwpError } from '../errors.js';
 import type { Claim } from './claim.js';
@@ -19,7 +19,7 @@ export class Heartbeats {
   readonly #callsForMany: CallsForMany;
 
   constructor(
-    readonly client: AgwpClient,
+    readonly client: LenientClient,
     readonly leaseSeconds: number,
     threadBatches: boolean,
     /** Is told of each that did not get through and will be sent again. */

@@ -1,5 +1,5 @@
 import { Buffer } from 'node:buffer';
-import type { AgwpClient } from '../client.js';
+import type { LenientClient } from '../client.js';
 import { askedMs, LostClaim, mayPass } from '../errors.js';
 import { pause, settlesWithin } from '../pause.js';
 import type { Claim } from './claim.js';
@@ -91,7 +91,7 @@ class LogBuffer {
 
 /** Buffers the output of one attempt and uploads it in the background. */
 export class LogUploader {
-  readonly #client: AgwpClient;
+  readonly #client: LenientClient;
   readonly #claim: Claim;
   #closed = false;
   readonly #stopped = new AbortController();
@@ -103,7 +103,7 @@ export class LogUploader {
   /** The upload of the current piece. */
   #uploading: Promise<void> | undefined;
 
-  constructor(client: AgwpClient, claim: Claim) {
+  constructor(client: LenientClient, claim: Claim) {
     this.#client = client;
     this.#claim = claim;
   }

@@ -1,6 +1,6 @@
 import { Buffer } from 'node:buffer';
 import { createHash } from 'node:crypto';
-import type { AgwpClient } from '../client.js';
+import type { LenientClient } from '../client.js';
 import { AccessRefused, AgwpError, isPageOfProxy, LostClaim, mayPass } from '../errors.js';
 import { writeJson } from '../json.js';
 import type { ClaimNext } from '../models/ClaimNext.js';
@@ -40,7 +40,7 @@ export class Reports {
 
   /** @param signal ends the tries when the worker has no more time */
   constructor(
-    private readonly client: AgwpClient,
+    private readonly client: LenientClient,
     private readonly leaseSeconds: number,
     private readonly signal: AbortSignal,
   ) {

@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import type { CallOptions } from '../call.js';
 import type { AgwpClient } from '../client.js';
-import { AgwpError, isPageOfProxy, LostClaim, mayPass } from '../errors.js';
+import { AgwpError, IgnoredFieldsError, isPageOfProxy, LostClaim, mayPass } from '../errors.js';
 import type { EnqueueJobRequest } from '../models/EnqueueJobRequest.js';
 import type { FindStepResponse } from '../models/FindStepResponse.js';
 import type { Job } from '../models/Job.js';
@@ -73,6 +73,9 @@ export class ServerSteps implements StepStore {
     this.#claim.beginWait();
     try {
       released = (await this.#save({ name, jobs, wait: true })).waiting;
+    } catch (error) {
+      released = error instanceof IgnoredFieldsError && (error.result as SaveStepResponse).waiting;
+      throw error;
     } finally {
       this.#claim.endWait(released);
     }

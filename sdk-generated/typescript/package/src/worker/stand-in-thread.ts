@@ -2,7 +2,7 @@
 import { receiveMessageOnPort, workerData } from 'node:worker_threads';
 import { againInMs, RAN_OUT } from './claim.js';
 // Not at its first use: by then a handler may have taken all file descriptors.
-import { AgwpClient } from '../client.js';
+import { AgwpClient, LenientClient } from '../client.js';
 import { askedMs, LostClaim } from '../errors.js';
 import type { Found, Held, Start, Told } from './stand-in.js';
 
@@ -19,7 +19,7 @@ interface Kept {
 const { port, server, caFile, leaseMs, tickMs, batches } = workerData as Start;
 const claims = new Map<number, Kept>();
 let token: string | undefined;
-let client: AgwpClient | undefined;
+let client: LenientClient | undefined;
 // Each thread has a monotonic clock of its own. By this that of the event loop is ahead at least, so no lease seems longer to it than it is.
 let aheadMs = -Infinity;
 let aliveMs = Infinity;
@@ -60,9 +60,10 @@ function keep(held: Held): void {
   claims.set(held.id, Object.assign(claim, { held, leaseEndsMs: Math.max(claim.leaseEndsMs, held.leaseEndsMs) }));
 }
 
-function connect(): AgwpClient {
+function connect(): LenientClient {
   // The client of the worker has judged whether the token may be sent there.
-  return new AgwpClient(server, { caFile, token: token === undefined ? undefined : () => token ?? '', allowInsecureToken: true, triesMax: 1 });
+  const options = { caFile, token: token === undefined ? undefined : () => token ?? '', allowInsecureToken: true, triesMax: 1 };
+  return new LenientClient(new AgwpClient(server, options));
 }
 
 /** Falls back to individual requests, as Heartbeats does. */

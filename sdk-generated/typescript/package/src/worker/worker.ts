@@ -6,7 +6,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { types } from 'node:util';
 import { checked, integer } from '../check.js';
 import type { Message } from '../check.js';
-import { AgwpClient } from '../client.js';
+import { AgwpClient, LenientClient } from '../client.js';
 import { AgwpError, isPageOfProxy, mayPass, UnfencedServer } from '../errors.js';
 import type { PayloadSchema } from '../job-type.js';
 import type { ClaimJobRequest } from '../models/ClaimJobRequest.js';
@@ -285,7 +285,9 @@ export class ClaimedJob {
  * hands their claims back.
  */
 export class Worker {
-  readonly #client: AgwpClient;
+  readonly #client: LenientClient;
+  /** Makes the calls of handlers, which receive every error. */
+  readonly #stepClient: AgwpClient;
   readonly #label: string;
   readonly #queues: string[];
   readonly #handler: JobHandler;
@@ -337,7 +339,8 @@ export class Worker {
     if (typeof given.handler !== 'function') {
       throw new TypeError('handler must be a function of a ClaimedJob');
     }
-    this.#client = client;
+    this.#client = new LenientClient(client);
+    this.#stepClient = client;
     this.#label = given.label;
     this.#queues = [...given.queues];
     this.#handler = given.handler;
@@ -360,11 +363,11 @@ export class Worker {
         { work: (claim, onReport) => this.#work(claim, onReport), release: (claim) => this.#release(claim), onRoom: () => this.#wake() },
       );
     }
-    this.#heartbeats = new Heartbeats(client, this.#leaseSeconds, this.#pipeline !== undefined, (claim, problem) => {
+    this.#heartbeats = new Heartbeats(this.#client, this.#leaseSeconds, this.#pipeline !== undefined, (claim, problem) => {
       this.#warnUnreachable(problem);
       this.#hear(() => this.#listener.heartbeatFailed?.(claim.job, problem));
     });
-    this.#reports = new Reports(client, this.#leaseSeconds, this.#ended.signal);
+    this.#reports = new Reports(this.#client, this.#leaseSeconds, this.#ended.signal);
     // Every report that runs listens to them.
     setMaxListeners(0, this.#ended.signal, this.#closing.signal);
   }
@@ -613,7 +616,7 @@ export class Worker {
   #outcome(claim: Claim): Promise<Outcome> {
     return outcomeOf(
       (job) => this.#handler(job),
-      new ClaimedJob(claim, () => new ServerSteps(this.#client, claim)),
+      new ClaimedJob(claim, () => new ServerSteps(this.#stepClient, claim)),
       (thrown) => {
         if (!claim.signal.aborted) {
           this.#handlerFailed(claim, thrown);

@@ -4,6 +4,7 @@
 Object.defineProperty(exports, "__esModule", { value: true });
 exports.FileLease = void 0;
 const check_js_1 = require("../check.js");
+const client_js_1 = require("../client.js");
 const errors_js_1 = require("../errors.js");
 const pause_js_1 = require("../pause.js");
 const TTL_SECONDS_DEFAULT = 60;
@@ -60,17 +61,18 @@ class FileLease {
         const request = { repo, holder, paths: paths, ttlSeconds, requestId: crypto.randomUUID() };
         const startMs = performance.now();
         const deadlineMs = startMs + maxWaitSeconds * 1000;
-        const held = (lease) => new FileLease(client, lease, holder, ttlSeconds, graceSeconds, startMs);
+        const lenient = new client_js_1.LenientClient(client);
+        const held = (lease) => new FileLease(lenient, lease, holder, ttlSeconds, graceSeconds, startMs);
         for (let waiting = false;; waiting = true) {
             const waitSeconds = waiting ? Math.max(0, Math.min(WAIT_SECONDS_MAX, Math.ceil((deadlineMs - performance.now()) / 1000))) : 0;
             const call = { signal, requestTimeoutSeconds: RESPONSE_SECONDS };
             try {
-                return await held(await client.acquireLease({ ...request, waitSeconds }, waiting ? { ...call, triesMax: 1 } : call)).#start(call);
+                return await held(await lenient.acquireLease({ ...request, waitSeconds }, waiting ? { ...call, triesMax: 1 } : call)).#start(call);
             }
             catch (error) {
                 if (signal?.aborted) {
                     // The aborted request may have been granted. If it was not, this request gets a lease of one second at most.
-                    const recovery = client.acquireLease({ ...request, ttlSeconds: 1 }, { triesMax: 1, requestTimeoutSeconds: RELEASE_TRY_SECONDS });
+                    const recovery = lenient.acquireLease({ ...request, ttlSeconds: 1 }, { triesMax: 1, requestTimeoutSeconds: RELEASE_TRY_SECONDS });
                     await recovery.then((lease) => held(lease).#release()).catch(() => { });
                     throw error;
                 }

@@ -61,6 +61,10 @@ class ServerSteps {
         try {
             released = (await this.#save({ name, jobs, wait: true })).waiting;
         }
+        catch (error) {
+            released = error instanceof errors_js_1.IgnoredFieldsError && error.result.waiting;
+            throw error;
+        }
         finally {
             this.#claim.endWait(released);
         }

@@ -51,7 +51,8 @@ function keep(held) {
 }
 function connect() {
     // The client of the worker has judged whether the token may be sent there.
-    return new client_js_1.AgwpClient(server, { caFile, token: token === undefined ? undefined : () => token ?? '', allowInsecureToken: true, triesMax: 1 });
+    const options = { caFile, token: token === undefined ? undefined : () => token ?? '', allowInsecureToken: true, triesMax: 1 };
+    return new client_js_1.LenientClient(new client_js_1.AgwpClient(server, options));
 }
 /** Falls back to individual requests, as Heartbeats does. */
 async function beatTogether(batch) {

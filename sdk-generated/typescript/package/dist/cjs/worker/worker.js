@@ -162,6 +162,8 @@ exports.ClaimedJob = ClaimedJob;
  */
 class Worker {
     #client;
+    /** Makes the calls of handlers, which receive every error. */
+    #stepClient;
     #label;
     #queues;
     #handler;
@@ -205,7 +207,8 @@ class Worker {
         if (typeof given.handler !== 'function') {
             throw new TypeError('handler must be a function of a ClaimedJob');
         }
-        this.#client = client;
+        this.#client = new client_js_1.LenientClient(client);
+        this.#stepClient = client;
         this.#label = given.label;
         this.#queues = [...given.queues];
         this.#handler = given.handler;
@@ -225,11 +228,11 @@ class Worker {
         if (prefetch > 0 || maxPendingReports > 0) {
             this.#pipeline = new pipeline_js_1.Pipeline({ concurrency: this.#concurrency, prefetch, maxPendingReports }, { work: (claim, onReport) => this.#work(claim, onReport), release: (claim) => this.#release(claim), onRoom: () => this.#wake() });
         }
-        this.#heartbeats = new heartbeats_js_1.Heartbeats(client, this.#leaseSeconds, this.#pipeline !== undefined, (claim, problem) => {
+        this.#heartbeats = new heartbeats_js_1.Heartbeats(this.#client, this.#leaseSeconds, this.#pipeline !== undefined, (claim, problem) => {
             this.#warnUnreachable(problem);
             this.#hear(() => this.#listener.heartbeatFailed?.(claim.job, problem));
         });
-        this.#reports = new reports_js_1.Reports(client, this.#leaseSeconds, this.#ended.signal);
+        this.#reports = new reports_js_1.Reports(this.#client, this.#leaseSeconds, this.#ended.signal);
         // Every report that runs listens to them.
         (0, node_events_1.setMaxListeners)(0, this.#ended.signal, this.#closing.signal);
     }
@@ -465,7 +468,7 @@ class Worker {
         return answer.nextJob === undefined ? undefined : this.#held(answer.nextJob, this.#isLate(sentMs, 0));
     }
     #outcome(claim) {
-        return outcomeOf((job) => this.#handler(job), new ClaimedJob(claim, () => new server_steps_js_1.ServerSteps(this.#client, claim)), (thrown) => {
+        return outcomeOf((job) => this.#handler(job), new ClaimedJob(claim, () => new server_steps_js_1.ServerSteps(this.#stepClient, claim)), (thrown) => {
             if (!claim.signal.aborted) {
                 this.#handlerFailed(claim, thrown);
             }

@@ -236,6 +236,16 @@ public class AgwpClient extends Operations implements AutoCloseable {
     return failJobs(new FailJobsRequest().failures(failures)).getResults();
   }
 
+  /** Returns a client that logs ignored fields instead of throwing, because a worker or a file lease must act on every applied request. */
+  AgwpClient lenient() {
+    return new AgwpClient(transport.withIgnoredFieldsWarning(new ThrottledWarning("{}")));
+  }
+
+  /** Reverses {@link #lenient}, for the calls that a handler makes. */
+  AgwpClient strict() {
+    return new AgwpClient(transport.withIgnoredFieldsWarning(null));
+  }
+
   /** One try of each call, within the time given: for a caller that has its own plan for what comes next. */
   AgwpClient once(Duration timeout) {
     return within(timeout).withTriesMax(1);

@@ -68,7 +68,7 @@ public final class FileLease implements AutoCloseable {
    * @param paths 1..1000 files, and folders, which end in a slash
    */
   public static Builder builder(AgwpClient client, String repo, String holder, List<String> paths) {
-    return new Builder(client, repo, holder, paths);
+    return new Builder(client.lenient(), repo, holder, paths);
   }
 
   /** What a lease is acquired with. */

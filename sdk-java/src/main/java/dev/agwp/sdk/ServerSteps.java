@@ -7,6 +7,7 @@ import dev.agwp.sdk.model.FindStepRequest;
 import dev.agwp.sdk.model.FindStepResponse;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.model.SaveStepRequest;
+import dev.agwp.sdk.model.SaveStepResponse;
 import dev.agwp.sdk.model.Step;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
@@ -29,7 +30,7 @@ final class ServerSteps implements StepStore {
   private final String jobId;
 
   ServerSteps(AgwpClient client, Claim claim) {
-    this.client = client;
+    this.client = client.strict();
     this.claim = claim;
     this.jobId = claim.job().getJobId();
   }
@@ -52,6 +53,9 @@ final class ServerSteps implements StepStore {
     claim.beginWait();
     try {
       released = whileHeld(() -> client.withTriesMax(1).saveStep(jobId, saveRequest(name).jobs(jobs).wait(true))).getWaiting();
+    } catch (IgnoredFieldsException applied) {
+      released = applied.result() instanceof SaveStepResponse saved && saved.getWaiting();
+      throw applied;
     } finally {
       claim.endWait(released);
     }
@@ -80,6 +84,9 @@ final class ServerSteps implements StepStore {
       requireHeld();
       try {
         return call.get();
+      } catch (IgnoredFieldsException applied) {
+        // The request may have released the claim, so that a concurrent heartbeat was rejected.
+        throw applied;
       } catch (AgwpException failed) {
         requireHeld();
         throwUnlessTransient(failed);

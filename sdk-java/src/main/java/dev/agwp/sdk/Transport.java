@@ -66,6 +66,8 @@ final class Transport {
   private final Duration inAll;
   private final boolean generatesRequestIds;
   private final ServerVersionCheck versionCheck;
+  /** If not null, ignored fields cause this warning instead of an exception. */
+  private final ThrottledWarning ignoredFieldsWarning;
 
   Transport(URI server, Connections connections, Bearer bearer, ObjectMapper reader, Duration requestTimeout, int triesMax) {
     this(server, connections, null, bearer, reader, requestTimeout, triesMax);
@@ -89,9 +91,11 @@ final class Transport {
     this.inAll = null;
     this.generatesRequestIds = false;
     this.versionCheck = new ServerVersionCheck();
+    this.ignoredFieldsWarning = null;
   }
 
-  private Transport(Transport shared, Duration requestTimeout, int triesMax, Duration inAll, boolean generatesRequestIds) {
+  private Transport(Transport shared, Duration requestTimeout, int triesMax, Duration inAll, boolean generatesRequestIds,
+      ThrottledWarning ignoredFieldsWarning) {
     this.server = shared.server;
     this.connections = shared.connections;
     this.recorder = shared.recorder;
@@ -103,18 +107,23 @@ final class Transport {
     this.inAll = inAll;
     this.generatesRequestIds = generatesRequestIds;
     this.versionCheck = shared.versionCheck;
+    this.ignoredFieldsWarning = ignoredFieldsWarning;
   }
 
   Transport withRequestTimeout(Duration timeout) {
-    return new Transport(this, timeout, triesMax, inAll, generatesRequestIds);
+    return new Transport(this, timeout, triesMax, inAll, generatesRequestIds, ignoredFieldsWarning);
   }
 
   Transport withTriesMax(int tries) {
-    return new Transport(this, requestTimeout, tries, inAll, generatesRequestIds);
+    return new Transport(this, requestTimeout, tries, inAll, generatesRequestIds, ignoredFieldsWarning);
   }
 
   Transport withIdempotentEnqueue() {
-    return new Transport(this, requestTimeout, triesMax, inAll, true);
+    return new Transport(this, requestTimeout, triesMax, inAll, true, ignoredFieldsWarning);
+  }
+
+  Transport withIgnoredFieldsWarning(ThrottledWarning warning) {
+    return new Transport(this, requestTimeout, triesMax, inAll, generatesRequestIds, warning);
   }
 
   Duration requestTimeout() {
@@ -122,7 +131,7 @@ final class Transport {
   }
 
   Transport within(Duration most) {
-    return new Transport(this, requestTimeout, triesMax, most, generatesRequestIds);
+    return new Transport(this, requestTimeout, triesMax, most, generatesRequestIds, ignoredFieldsWarning);
   }
 
   <T> T carry(Call<T> call) {
@@ -161,7 +170,8 @@ final class Transport {
   }
 
   private Optional<HttpResponse<byte[]>> getRoot(Duration timeout) {
-    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base() + "/")).header("Accept", "application/json").timeout(timeout);
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base() + "/")).header("Accept", "application/json")
+        .header(IgnoredFields.CONTRACT_HEADER, IgnoredFields.CONTRACT_VERSION).timeout(timeout);
     try {
       bearer.authorize(request);
       return Optional.of(connections.send(request.build(), System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout)));
@@ -174,7 +184,7 @@ final class Transport {
   }
 
   private <T> T once(Call<T> call, Duration timeout, ServerVersionCheck.Probe probe) throws ApiException, JsonProcessingException {
-    HttpRequest.Builder request = call.request(base()).timeout(timeout);
+    HttpRequest.Builder request = call.request(base()).header(IgnoredFields.CONTRACT_HEADER, IgnoredFields.CONTRACT_VERSION).timeout(timeout);
     bearer.authorize(request);
     try {
       if (recorder != null) {
@@ -186,13 +196,22 @@ final class Transport {
       if (status >= REDIRECT) {
         throw new ApiException(status, "status " + status, answer.headers(), new String(answer.body(), StandardCharsets.UTF_8));
       }
-      return call.read(reader, answer.body());
+      T result = call.read(reader, answer.body());
+      IgnoredFields.in(answer, call.name(), result, generatesRequestIds || !call.enqueues()).ifPresent(this::throwOrWarn);
+      return result;
     } catch (IOException noAnswer) {
       throw new ApiException(noAnswer);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new ApiException(interrupted);
     }
+  }
+
+  private void throwOrWarn(IgnoredFieldsException ignored) {
+    if (ignoredFieldsWarning == null) {
+      throw ignored;
+    }
+    ignoredFieldsWarning.log(ignored.getMessage());
   }
 
   private static boolean mayRepeat(Call<?> call, ApiException failed) {

@@ -213,7 +213,7 @@ public final class Worker implements AutoCloseable {
 
     /** @throws IllegalArgumentException when an option is out of its range; the message says which */
     public Worker handler(JobHandler handler) {
-      return new Worker(client,
+      return new Worker(client.lenient(),
           new WorkerOptions(label, queues, leaseSeconds, waitSeconds, concurrency, grace, cleanupTimeout, requireFencing, prefetch,
               maxPendingReports, logStackTraces, maxAbandonedHandlers, adaptiveBatching),
           handler, listener);

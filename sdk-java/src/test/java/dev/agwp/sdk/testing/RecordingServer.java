@@ -25,6 +25,7 @@ public final class RecordingServer implements AutoCloseable {
 
   private final HttpServer http;
   private final List<Seen> seen = new CopyOnWriteArrayList<>();
+  private final List<String> contracts = new CopyOnWriteArrayList<>();
 
   public RecordingServer(Function<Seen, Answer> answers) {
     try {
@@ -37,6 +38,7 @@ public final class RecordingServer implements AutoCloseable {
         exchange.getRequestBody().readAllBytes();
         Seen request = new Seen(exchange.getRequestMethod(), exchange.getRequestURI().getPath(),
             exchange.getRequestHeaders().getFirst("Authorization"));
+        contracts.add(exchange.getRequestHeaders().getFirst("Agwp-Contract"));
         seen.add(request);
         Answer answer = answers.apply(request);
         byte[] body = answer.json().getBytes(StandardCharsets.UTF_8);
@@ -60,6 +62,11 @@ public final class RecordingServer implements AutoCloseable {
 
   public List<Seen> seen() {
     return seen;
+  }
+
+  /** The {@code Agwp-Contract} header of each request; null for none. */
+  public List<String> contracts() {
+    return contracts;
   }
 
   @Override

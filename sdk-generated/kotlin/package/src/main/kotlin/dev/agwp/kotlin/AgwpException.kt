@@ -50,6 +50,15 @@ class LostClaimException internal constructor(refusal: Refusal, cause: Throwable
 class AccessRefusedException internal constructor(refusal: Refusal, cause: Throwable?) : AgwpException(refusal, cause)
 
 /**
+ * The server applied the request without fields that it does not know. Do not retry the call; upgrade the server. The code is `unimplemented`,
+ * the reason is `ignored_fields`, and the status is that of the successful response.
+ *
+ * @property fields the ignored fields and query parameters by their names on the wire, such as `jobs[0].timezone`. A last item `...` stands for more
+ * @property result the operation's response, such as a `Job`
+ */
+class IgnoredFieldsException internal constructor(refusal: Refusal, val fields: List<String>, val result: Any?) : AgwpException(refusal, null)
+
+/**
  * No answer came, so whether the server did what was asked is not known; the code is `unavailable`. The client has repeated the call already
  * where the contract makes that safe.
  */

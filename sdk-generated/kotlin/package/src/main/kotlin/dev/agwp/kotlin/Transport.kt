@@ -5,8 +5,10 @@ import com.fasterxml.jackson.module.kotlin.readValue
 import dev.agwp.kotlin.infrastructure.Serializer
 import dev.agwp.kotlin.models.EnqueueJobRequest
 import dev.agwp.kotlin.models.FieldError
+import dev.agwp.kotlin.models.FindStepResponse
 import dev.agwp.kotlin.models.Job
 import dev.agwp.kotlin.models.Problem
+import dev.agwp.kotlin.models.SaveStepResponse
 import dev.agwp.sdk.Call
 import dev.agwp.sdk.internal.ApiException
 import kotlinx.coroutines.Dispatchers
@@ -75,10 +77,20 @@ internal fun dev.agwp.sdk.AgwpException.inKotlin(): AgwpException {
   return when (this) {
     is dev.agwp.sdk.LostClaimException -> LostClaimException(refusal, cause)
     is dev.agwp.sdk.AccessRefusedException -> AccessRefusedException(refusal, cause)
+    is dev.agwp.sdk.IgnoredFieldsException -> IgnoredFieldsException(refusal, fields(), responseInKotlin(result()))
     is dev.agwp.sdk.NoAnswerException -> NoAnswerException(refusal, cause)
     else -> AgwpException(refusal, cause)
   }
 }
+
+/** Converts the responses of the calls that the Java SDK makes for steps and for `awaitJob`. Every other response is read as a Kotlin message. */
+private fun responseInKotlin(response: Any?): Any? =
+  when (response) {
+    is dev.agwp.sdk.model.Job -> response.inKotlin()
+    is dev.agwp.sdk.model.FindStepResponse -> ROUNDING_MAPPER.convertValue(response, FindStepResponse::class.java)
+    is dev.agwp.sdk.model.SaveStepResponse -> ROUNDING_MAPPER.convertValue(response, SaveStepResponse::class.java)
+    else -> response
+  }
 
 private fun problemIn(body: String): Problem? =
   try {

@@ -13,6 +13,7 @@ class PublicApiTest {
     Operations::class,
     AgwpClient::class,
     AgwpException::class,
+    IgnoredFieldsException::class,
     Worker::class,
     WorkerListener::class,
     ClaimedJob::class,

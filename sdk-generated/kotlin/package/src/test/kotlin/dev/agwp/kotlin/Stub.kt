@@ -17,7 +17,13 @@ internal fun inTime(test: suspend CoroutineScope.() -> Unit) = runBlocking { wit
 
 /** For what no server sends when it is asked to: gives these answers, one after the other, and keeps what came. */
 internal class Stub(vararg answers: Answer) : AutoCloseable {
-  class Answer(val status: Int, val body: String = "", val retryAfterSeconds: Long? = null, val requestId: String? = null)
+  class Answer(
+    val status: Int,
+    val body: String = "",
+    val retryAfterSeconds: Long? = null,
+    val requestId: String? = null,
+    val ignored: String? = null,
+  )
 
   class Seen(val address: String, val authorization: String?, val body: String)
 
@@ -31,6 +37,7 @@ internal class Stub(vararg answers: Answer) : AutoCloseable {
       seen += Seen(call.requestURI.toString(), call.requestHeaders.getFirst("Authorization"), call.requestBody.readBytes().decodeToString())
       answer.retryAfterSeconds?.let { call.responseHeaders["Retry-After"] = "$it" }
       answer.requestId?.let { call.responseHeaders["X-Request-Id"] = it }
+      answer.ignored?.let { call.responseHeaders["Agwp-Ignored-Fields"] = it }
       call.sendResponseHeaders(answer.status, 0)
       call.responseBody.use { it.write(answer.body.toByteArray()) }
     }
