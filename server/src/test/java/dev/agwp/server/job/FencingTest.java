@@ -79,7 +79,7 @@ final class FencingTest {
     List<String> before = database.everything();
 
     for (String operation : List.of("heartbeat", "fail", "release", "complete")) {
-      Api.Answer stale = api.call(operation, jobId, "w1", "\"fencing_token\": 1", "\"summary\": \"stale\"");
+      Api.Answer stale = api.call(operation, jobId, "w1", "\"fencing_token\": 1");
       stale.refused(operation.equals("complete") ? 409 : 404, operation.equals("complete") ? "failed_precondition" : "not_found");
       String detail = stale.json().get("detail").asText();
       assertThat(detail).contains("fencing_token");

@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -51,9 +52,9 @@ final class RequireFencingTest {
   private static void assertThatUnfencedCallsAreRefused(TestDatabase database, Api api, String jobId, String who) {
     List<String> before = database.everything();
     for (String operation : OPERATIONS) {
-      for (String none : List.of("\"summary\": \"absent\"", "\"fencing_token\": 0", "\"fencing_token\": null", "\"fencing_token\": \"0\"")) {
-        Api.Answer answer = operation.equals("complete") ? api.call(operation, jobId, "w1", none, ATTESTATION)
-            : api.call(operation, jobId, "w1", none);
+      for (String none : List.of("", "\"fencing_token\": 0", "\"fencing_token\": null", "\"fencing_token\": \"0\"")) {
+        String[] fields = Stream.of(none, operation.equals("complete") ? ATTESTATION : "").filter(field -> !field.isEmpty()).toArray(String[]::new);
+        Api.Answer answer = api.call(operation, jobId, "w1", fields);
         answer.refused(409, "failed_precondition");
         assertThat(answer.json().get("reason").asText()).isEqualTo("fencing_token_required");
         assertThat(answer.json().get("detail").asText()).startsWith(who + " requires a fencing_token: send the job's attempts");
