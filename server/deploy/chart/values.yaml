@@ -169,7 +169,7 @@ worker:
   signingKey:
     secretName: ""
     secretKey: key.pem
-  # Additional options for ag-worker, such as [--cache=/cache/m2, --env=HTTPS_PROXY] or ["--failed-exit-codes=1,2"].
+  # Additional options for ag-worker, such as [--cache=/cache/m2, --env=HTTPS_PROXY] or ["--retry-exit-codes=69,111"].
   extraArgs: []
 
   # The remaining values have the same form as the server's.

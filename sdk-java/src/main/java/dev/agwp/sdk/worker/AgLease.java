@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
         "If the lease is lost, COMMAND receives SIGTERM and is killed two seconds later. A lease that cannot be renewed counts as lost five seconds "
             + "before it expires, or a quarter of --ttl if that is shorter. Child processes, identified by session and environment, are terminated "
             + "in the same way when COMMAND exits and on SIGTERM, SIGINT or SIGHUP. COMMAND runs in its own session, without a terminal.",
-        "If ag-lease itself is suspended (SIGSTOP, Ctrl-Z) or killed (SIGKILL), COMMAND keeps running. A resource that must not be written without "
-            + "the lease has to check the fencing token, as integrate does.",
+        "COMMAND and its child processes also end if ag-lease is killed (SIGKILL). If ag-lease is suspended (SIGSTOP, Ctrl-Z), COMMAND keeps "
+            + "running. A resource that must not be written without the lease has to check the fencing token, as integrate does.",
         ""},
     footer = {
         "",

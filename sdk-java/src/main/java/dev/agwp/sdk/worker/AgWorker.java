@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -51,13 +50,13 @@ import picocli.CommandLine.Spec;
             + "AGWP_PAYLOAD is the payload, and AGWP_PAYLOAD_<KEY> is each "
             + "top-level string, number or boolean: commit-sha becomes AGWP_PAYLOAD_COMMIT_SHA. A variable holds up to 128 KiB. "
             + "AGWP_OMITTED_FIELDS is set if a field has no variable, and lists those keys as a JSON array.",
-        "The exit status of COMMAND sets the outcome: 0 is passed and 1 is failed; see --failed-exit-codes. After any other status or a signal, the "
-            + "job has no outcome and is retried. Standard output and standard error are uploaded as the job's log, and their last 4,096 characters "
-            + "become the summary.",
+        "The exit status of COMMAND sets the outcome: 0 is passed, and any other status or a crash is failed. The job is retried instead after "
+            + "status 75, SIGHUP, SIGINT, SIGKILL or SIGTERM, and if COMMAND cannot start. Standard output and standard error are uploaded as the "
+            + "job's log, with secrets masked, and their last 4,096 characters become the summary.",
         "A job with a subject or a subject_digest is completed with an in-toto Statement about them, which --key signs.",
         "COMMAND and its child processes are killed when COMMAND exits, when the job times out, when the claim is lost, and on SIGTERM or SIGINT, "
-            + "which also release the claim. If ag-worker itself is killed or suspended, COMMAND keeps running, and another worker may claim "
-            + "the job.",
+            + "which also release the claim. They also end if ag-worker is killed. If ag-worker is suspended, COMMAND keeps running, and "
+            + "another worker may claim the job.",
         ""},
     footer = {
         "",
@@ -72,7 +71,6 @@ final class AgWorker implements Callable<Integer> {
   private static final int FAILED = 1;
   private static final int NO_VERDICT = 3;
   private static final int REFUSED = 4;
-  private static final int EXIT_STATUS_MAX = 255;
   /** The time to kill a command, upload the rest of its log and release its claim. */
   private static final Duration RELEASE_WITHIN = Duration.ofSeconds(28);
 
@@ -112,9 +110,8 @@ final class AgWorker implements Callable<Integer> {
   @Mixin
   private CheckOptions checks;
 
-  @Option(names = "--failed-exit-codes", paramLabel = "STATUS", split = ",", defaultValue = "1",
-      description = "Exit statuses of COMMAND that mean failed, each 1..255. Use 1,2 for make (default: ${DEFAULT-VALUE}).")
-  private Set<Integer> failedStatuses;
+  @Mixin
+  private ExitStatusOptions exitStatuses;
 
   @Option(names = "--drain", paramLabel = "DURATION", converter = DurationOption.class, defaultValue = "0s",
       description = "On SIGTERM or SIGINT, stop claiming and let running commands finish for up to this time, such as 10m (default: "
@@ -237,11 +234,7 @@ final class AgWorker implements Callable<Integer> {
   private Worker worker(AgwpClient client, ProgressLines progress) throws InterruptedException {
     try {
       output.validate();
-      for (int status : failedStatuses) {
-        if (status < 1 || status > EXIT_STATUS_MAX) {
-          throw new IllegalArgumentException("--failed-exit-codes must be 1.." + EXIT_STATUS_MAX + ", got " + status);
-        }
-      }
+      exitStatuses.validate();
       Worker.Builder worker = Worker.builder(client, label(), queues)
           .leaseSeconds(leaseSeconds)
           .concurrency(concurrency)
@@ -278,8 +271,9 @@ final class AgWorker implements Callable<Integer> {
     if (repository == null) {
       throw new IllegalArgumentException("--run-checks requires --checkout REPOSITORY");
     }
-    if (!commandLine.isEmpty() || command.commandLine().getParseResult().hasMatchedOption("--failed-exit-codes")) {
-      throw new IllegalArgumentException("--run-checks takes neither a COMMAND nor --failed-exit-codes: each check has its own script");
+    if (!commandLine.isEmpty() || exitStatuses.isSpecified()) {
+      throw new IllegalArgumentException(
+          "--run-checks accepts no COMMAND, --retry-exit-codes or --failed-exit-codes: each check has its own script and retries");
     }
     SigningKey key = key();
     List<Path> credentials = Stream.concat(Stream.ofNullable(keyFile), server.tokenFile().stream()).toList();
@@ -289,7 +283,7 @@ final class AgWorker implements Callable<Integer> {
   }
 
   private CommandHandler commandHandler(Supplier<List<String>> secrets, ProgressLines progress) {
-    return new CommandHandler(commandLine, failedStatuses, killGrace, output, secrets, key(), progress);
+    return new CommandHandler(commandLine, exitStatuses, killGrace, output, secrets, key(), progress);
   }
 
   private SigningKey key() {

@@ -9,6 +9,7 @@ import dev.agwp.sdk.Outcome;
 import dev.agwp.sdk.worker.process.OutputDigest;
 import dev.agwp.sdk.worker.process.OutputTail;
 import dev.agwp.sdk.worker.process.ProcessTree;
+import dev.agwp.sdk.worker.process.Secrets;
 import dev.agwp.sdk.worker.process.Utf8Environment;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,35 +22,37 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Runs the command for one job and reads its verdict from the exit status. */
 final class CommandHandler implements JobHandler {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int PASSED = 0;
   private static final int SIGNALS = 128;
+  private static final int SIGNAL_MAX = 64;
   /** SIGHUP, SIGINT and SIGTERM. */
   private static final Set<Integer> ASKED_TO_STOP = Set.of(1, 2, 15);
   private static final int STOP_COMES_WITHIN_SECONDS = 2;
-  private static final int REASON_CHARS_MAX = 256;
   /** A process that escaped may keep the output open for ever. */
   private static final long READ_TO_END_MS = 5_000;
 
   private final List<String> command;
-  private final Set<Integer> failedStatuses;
+  private final ExitStatusOptions exitStatuses;
   private final Duration killGrace;
   private final OutputOptions output;
-  private final Supplier<List<String>> tokens;
+  private final Supplier<List<String>> maskedValues;
   private final SigningKey key;
   private final ProgressLines progress;
 
   /** @param key signs what is attested; null for an unsigned statement */
-  CommandHandler(List<String> command, Set<Integer> failedStatuses, Duration killGrace, OutputOptions output, Supplier<List<String>> tokens,
+  CommandHandler(List<String> command, ExitStatusOptions exitStatuses, Duration killGrace, OutputOptions output, Supplier<List<String>> tokens,
       SigningKey key, ProgressLines progress) {
     this.command = List.copyOf(command);
-    this.failedStatuses = Set.copyOf(failedStatuses);
+    this.exitStatuses = exitStatuses;
     this.killGrace = killGrace;
     this.output = output;
-    this.tokens = tokens;
+    List<String> inArguments = command.stream().flatMap(Secrets::embeddedIn).toList();
+    this.maskedValues = () -> Stream.concat(tokens.get().stream(), inArguments.stream()).toList();
     this.key = key;
     this.progress = progress;
   }
@@ -67,7 +70,7 @@ final class CommandHandler implements JobHandler {
     Utf8Environment utf8 = new Utf8Environment(variables.values());
     OutputTail tail = new OutputTail();
     OutputDigest logDigest = new OutputDigest();
-    OutputStream sink = output.open(job, variables.values(), tokens, tail, logDigest);
+    OutputStream sink = output.open(job, variables.values(), maskedValues, tail, logDigest);
     for (String warning : warnings) {
       sink.write(("Warning: " + warning + "\n").getBytes(StandardCharsets.UTF_8));
     }
@@ -97,23 +100,34 @@ final class CommandHandler implements JobHandler {
       reader.join(READ_TO_END_MS);
     }
     return outcome(job, new CommandRun(command, startedAt, finishedAt, status, status == PASSED, logDigest.finish(), warnings, Map.of()),
-        tail.text());
+        summary(status, tail.text()));
   }
 
   /** Fails an attempt whose command did not run. The message, with secrets masked, becomes the log and the error message. */
   Outcome failAttempt(ClaimedJob job, String reason, String message) throws IOException {
     OutputTail tail = new OutputTail();
-    try (OutputStream sink = output.open(job, PayloadVariables.of(job.payload()).values(), tokens, tail)) {
+    try (OutputStream sink = output.open(job, PayloadVariables.of(job.payload()).values(), maskedValues, tail)) {
       sink.write((message + "\n").getBytes(StandardCharsets.UTF_8));
     }
     return Outcome.retry(reason, tail.text(), null);
   }
 
+  /** Returns the end of the output, or the exit status if the output may not be stored or a failed command printed nothing. */
+  private String summary(int status, String tail) {
+    if (output.isStored() && (status == PASSED || !tail.isEmpty())) {
+      return tail;
+    }
+    return "The command exited with status " + status + (isSignal(status) ? " (signal " + (status - SIGNALS) + ")." : ".");
+  }
+
+  private static boolean isSignal(int status) {
+    return status > SIGNALS && status <= SIGNALS + SIGNAL_MAX;
+  }
+
   private Outcome outcome(ClaimedJob job, CommandRun run, String summary) {
     int status = run.status();
-    if (status != PASSED && !failedStatuses.contains(status)) {
-      String how = status > SIGNALS ? "killed_by_signal_" + (status - SIGNALS) : "exit_status_" + status;
-      return Outcome.retry(how.substring(0, Math.min(how.length(), REASON_CHARS_MAX)), summary, null);
+    if (exitStatuses.isRetried(status)) {
+      return Outcome.retry(isSignal(status) ? "killed_by_signal_" + (status - SIGNALS) : "exit_status_" + status, summary, null);
     }
     Outcome verdict = run.passed() ? Outcome.passed(summary) : Outcome.failed(summary);
     if (JobSubjects.isEmpty(job.job())) {

@@ -2,6 +2,7 @@ package dev.agwp.sdk.worker;
 
 import dev.agwp.sdk.ClaimedJob;
 import dev.agwp.sdk.worker.process.RedactingStream;
+import dev.agwp.sdk.worker.process.Secrets;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.OutputStream;
@@ -18,16 +19,18 @@ import picocli.CommandLine.Option;
 final class OutputOptions {
   /** Not {@code System.err}: a full pipe would then block the threads that log, including those that send heartbeats. */
   private static final PrintStream STANDARD_ERROR = new PrintStream(new FileOutputStream(FileDescriptor.err));
+  private static final List<String> ENVIRONMENT_SECRETS = Secrets.inVariables(System.getenv());
 
-  @Option(names = "--no-log", description = "Do not upload the output of COMMAND as the job's log. The end of the output is still the summary.")
+  @Option(names = "--no-log",
+      description = "Store no output on the server: no log, no output in the summary or the error message, and no test reports or test messages.")
   private boolean noLog;
 
   @Option(names = "--print-output", description = "Also print the output of COMMAND, with secrets masked, on standard error.")
   private boolean printOutput;
 
   @Option(names = "--redact", paramLabel = "VARIABLE", split = ",",
-      description = "Mask the values of these environment variables in the log, the summary and the error message. Repeatable. The worker's token is "
-          + "always masked.")
+      description = "Also mask the values of these environment variables, at any length. Repeatable. The worker's token is always masked. So are "
+          + "passwords in URLs and variables with names such as *_TOKEN, *_KEY or *_PASSWORD, if they have at least 8 characters.")
   private List<String> redacted = new ArrayList<>();
 
   /** Throws {@link IllegalArgumentException} if a variable cannot be masked, because a misspelled name would otherwise leak its secret. */
@@ -45,6 +48,18 @@ final class OutputOptions {
     }
   }
 
+  /** Returns whether the server may receive the output, in the log or anywhere else. */
+  boolean isStored() {
+    return !noLog;
+  }
+
+  /** Returns the strings to mask for one job: the secrets of the environment, those of {@code --redact}, and the current tokens. */
+  Supplier<List<String>> maskedValues(Map<String, String> jobVariables, Supplier<List<String>> tokens) {
+    List<String> declared = redacted.stream().flatMap(name -> Stream.of(System.getenv(name), jobVariables.get(name))).filter(Objects::nonNull)
+        .flatMap(Secrets::declared).toList();
+    return () -> Stream.of(ENVIRONMENT_SECRETS, declared, tokens.get()).flatMap(List::stream).toList();
+  }
+
   /** Returns the stream for one job's output, which masks secrets and copies the result to the recorders and the selected destinations. */
   OutputStream open(ClaimedJob job, Map<String, String> jobVariables, Supplier<List<String>> tokens, OutputStream... recorders) {
     List<OutputStream> sinks = new ArrayList<>(List.of(recorders));
@@ -54,7 +69,6 @@ final class OutputOptions {
     if (printOutput) {
       sinks.add(STANDARD_ERROR);
     }
-    List<String> values = redacted.stream().flatMap(name -> Stream.of(System.getenv(name), jobVariables.get(name))).filter(Objects::nonNull).toList();
-    return new RedactingStream(() -> Stream.concat(values.stream(), tokens.get().stream()).toList(), sinks);
+    return new RedactingStream(maskedValues(jobVariables, tokens)::get, sinks);
   }
 }

@@ -17,6 +17,7 @@ import dev.agwp.sdk.worker.check.CheckRunner;
 import dev.agwp.sdk.worker.check.SetupException;
 import dev.agwp.sdk.worker.process.OutputDigest;
 import dev.agwp.sdk.worker.process.OutputTail;
+import dev.agwp.sdk.worker.process.RedactingStream;
 import dev.agwp.spec.check.RunSpec;
 import dev.agwp.spec.check.SetupFailure;
 import java.io.IOException;
@@ -57,6 +58,7 @@ final class RunCheckHandler implements JobHandler {
     OutputTail tail = new OutputTail();
     OutputDigest logDigest = new OutputDigest();
     Instant startedAt = Instant.now();
+    Supplier<List<String>> secrets = output.maskedValues(Map.of(), maskedValues);
     RunSpec spec;
     CheckResult result;
     try (OutputStream log = output.open(job, Map.of(), maskedValues, tail, logDigest)) {
@@ -66,14 +68,15 @@ final class RunCheckHandler implements JobHandler {
           beforeNetworkAccess.run();
         }
         result = runner.run(new CheckJob(requireNonNullElse(job.job().getName(), ""), spec, JobSubjects.commit(job.job()).orElseThrow(),
-            JobVariables.of(job), artifacts.apply(job), log, maskedValues));
+            JobVariables.of(job), artifacts.apply(job), log, secrets, output.isStored()));
       } catch (SetupException failed) {
         log.write((failed.getMessage() + "\n").getBytes(UTF_8));
         SetupFailure failure = failed.failure();
-        return failure.isRetryable() ? Outcome.retry(failure.reason(), tail.text(), null) : Outcome.giveUp(failure.reason(), tail.text());
+        String message = output.isStored() ? tail.text() : maskedMessage(failed, secrets.get());
+        return failure.isRetryable() ? Outcome.retry(failure.reason(), message, null) : Outcome.giveUp(failure.reason(), message);
       }
     }
-    String summary = summary(result, tail.text());
+    String summary = summary(result, output.isStored() ? tail.text() : withoutOutput(result));
     Outcome outcome = (result.passed() ? Outcome.passed(summary) : Outcome.failed(summary)).withResult(jobResult(result));
     return new CommandRun(List.of("bash", "-eo", "pipefail", "-c", spec.script()), startedAt, Instant.now(), result.exitStatus(), result.passed(),
         logDigest.finish(), result.warnings(), result.statementFields()).attest(job, outcome, key);
@@ -83,6 +86,17 @@ final class RunCheckHandler implements JobHandler {
   private static String summary(CheckResult result, String output) {
     return result.tests().filter(tests -> result.passed() || tests.failed() > 0)
         .map(tests -> Stream.concat(Stream.of(tests.headline()), tests.failureLines().stream()).collect(Collectors.joining("\n"))).orElse(output);
+  }
+
+  private static String maskedMessage(SetupException failure, List<String> secrets) throws IOException {
+    OutputTail truncated = new OutputTail();
+    truncated.write(RedactingStream.mask(String.valueOf(failure.getMessage()), secrets).getBytes(UTF_8));
+    return truncated.text();
+  }
+
+  private static String withoutOutput(CheckResult result) {
+    return result.problem().map(problem -> "The script passed, but the check fails: " + problem + ".")
+        .orElse(result.timedOut() ? "The script timed out." : "The script exited with status " + result.exitStatus() + ".");
   }
 
   private static Map<String, @Nullable Object> jobResult(CheckResult result) {

@@ -95,10 +95,10 @@ final class AgWorkerTest {
   }
 
   @Test
-  void any_other_end_is_no_verdict_and_the_job_is_tried_again() throws IOException {
+  void temporary_failure_sigkill_and_missing_program_are_retried() throws IOException {
     String status = enqueue(new EnqueueJobRequest());
-    assertThat(once("--", "sh", "-c", "echo oops; exit 7").status()).isEqualTo(3);
-    assertThat(client.getJob(status).getLastError().getReason()).isEqualTo("exit_status_7");
+    assertThat(once("--", "sh", "-c", "echo oops; exit 75").status()).isEqualTo(3);
+    assertThat(client.getJob(status).getLastError().getReason()).isEqualTo("exit_status_75");
     assertThat(client.getJob(status).getLastError().getMessage()).isEqualTo("oops");
     assertThat(client.getJob(status).getState()).isEqualTo(JobState.QUEUED);
     client.cancelJob(status);

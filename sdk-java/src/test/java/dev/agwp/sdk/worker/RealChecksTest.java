@@ -74,7 +74,7 @@ final class RealChecksTest {
         \t@touch $@; echo waiting for a lock; sleep 600 & echo $$! > pid; wait
         """);
     String jobId = enqueue(new EnqueueJobRequest().timeoutSeconds(5).retryDelaySeconds(1));
-    start(worker("--failed-exit-codes", "1,2", "--", Command.installed("make", "make"), "test"));
+    start(worker("--", Command.installed("make", "make"), "test"));
 
     assertThat(client.awaitJob(jobId, WITHIN)).returns("failed", Job::getOutcome).returns(2L, Job::getAttempts);
     String rerunId = client.rerunJob(jobId).getJobId();
@@ -93,7 +93,7 @@ final class RealChecksTest {
     String jobId = enqueue(new EnqueueJobRequest().payload(Map.of("password", "payload-secret")));
     Files.writeString(directory.resolve("token"), "file-secret\n");
     ProcessBuilder worker = worker("--once", "--print-output", "--token-file", "token", "--redact", "API_KEY,AGWP_PAYLOAD_PASSWORD", "--", "sh", "-c",
-        "printf key=key-; sleep 0.3; echo secret $AGWP_PAYLOAD_PASSWORD env-secret >&2; cat token; echo end; exit 2");
+        "printf key=key-; sleep 0.3; echo secret $AGWP_PAYLOAD_PASSWORD env-secret >&2; cat token; echo end; exit 75");
     worker.environment().putAll(Map.of("API_KEY", "key-secret", "AGWP_TOKEN", "env-secret"));
 
     Finished finished = Command.run(worker);
@@ -102,17 +102,17 @@ final class RealChecksTest {
     assertThat(finished.output()).contains(masked).doesNotContain("secret");
     assertThat(JobLogs.read(client, jobId, 1)).isEqualTo(masked + "\n");
     assertThat(client.getJob(jobId).getLastError().getMessage()).isEqualTo(masked);
-    assertThat(client.getJob(jobId).getLastError().getReason()).isEqualTo("exit_status_2");
+    assertThat(client.getJob(jobId).getLastError().getReason()).isEqualTo("exit_status_75");
   }
 
   @Test
-  void no_log_uploads_nothing_and_keeps_the_summary() {
+  void no_log_stores_no_output() {
     String jobId = enqueue(new EnqueueJobRequest());
 
     Finished finished = Command.run(worker("--once", "--no-log", "--", "printf", "first\\nlast\\n"));
 
-    assertThat(finished.output()).doesNotContain("first");
-    assertThat(client.getJob(jobId).getSummary()).isEqualTo("first\nlast");
+    assertThat(finished.output()).doesNotContain("first", "last");
+    assertThat(client.getJob(jobId).getSummary()).isEqualTo("The command exited with status 0.");
     assertThat(client.getJobLog(jobId).getSize()).isZero();
   }
 
@@ -164,6 +164,7 @@ final class RealChecksTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       --failed-exit-codes=0,1 | must be 1..255, got 0
+      --retry-exit-codes=256  | must be 1..255, got 256
       --drain=10              | followed by s, m, h or d
       --redact=PATH,MISSPELT  | variable 2 of 2 is not set
       """)

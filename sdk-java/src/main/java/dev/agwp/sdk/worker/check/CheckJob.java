@@ -3,6 +3,7 @@ package dev.agwp.sdk.worker.check;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.agwp.sdk.nullness.NullMarked;
+import dev.agwp.sdk.worker.process.RedactingStream;
 import dev.agwp.spec.check.RunSpec;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,10 +18,16 @@ import java.util.function.Supplier;
  * @param variables the variables that describe the job
  * @param log receives the script's output and the worker's remarks, and masks secrets
  * @param maskedValues the secrets
+ * @param storesOutput whether the server may receive test reports and the messages of failed tests
  */
 @NullMarked
 public record CheckJob(String name, RunSpec spec, String commit, Map<String, String> variables, ArtifactStore artifacts, OutputStream log,
-    Supplier<List<String>> maskedValues) {
+    Supplier<List<String>> maskedValues, boolean storesOutput) {
+  /** Masks the secrets in a text that reaches the server outside the log. */
+  String mask(String text) {
+    return RedactingStream.mask(text, maskedValues.get());
+  }
+
   void remark(String line) throws IOException {
     log.write((line + "\n").getBytes(UTF_8));
   }

@@ -68,7 +68,7 @@ final class CheckOutputs {
         Files.copy(file, masking);
       }
       try (InputStream content = Files.newInputStream(masked)) {
-        tests.addAll(JunitXml.read(content));
+        JunitXml.read(content).forEach(test -> tests.add(job.storesOutput() ? test : withoutOutput(test)));
       }
       // A report that is also among the artifacts is passed on unmasked, under its own name.
       reports.put(artifacts.containsKey(name) ? name + ".junit" : name, masked);
@@ -77,9 +77,13 @@ final class CheckOutputs {
     }
   }
 
+  private static TestCase withoutOutput(TestCase test) {
+    return new TestCase(test.className(), test.name(), test.seconds(), test.result(), "", "");
+  }
+
   /** Returns why the check fails even if its script has passed. */
   Optional<String> problem() {
-    return problem.or(() -> tests().filter(summary -> summary.failed() > 0).map(TestSummary::headline));
+    return problem.map(job::mask).or(() -> tests().filter(summary -> summary.failed() > 0).map(TestSummary::headline));
   }
 
   Optional<TestSummary> tests() {
@@ -87,7 +91,7 @@ final class CheckOutputs {
   }
 
   List<String> warnings() {
-    return warnings;
+    return warnings.stream().map(job::mask).toList();
   }
 
   /** Uploads the files. If the server rejects an artifact, that becomes the {@link #problem}. */
@@ -100,7 +104,7 @@ final class CheckOutputs {
       return uploaded;
     }
     try {
-      upload(reports, SignedArtifact.JUNIT, uploaded);
+      upload(job.storesOutput() ? reports : Map.of(), SignedArtifact.JUNIT, uploaded);
     } catch (ArtifactStore.RejectedException rejected) {
       // The result has the counts and the failures even without the files.
       job.remark("Warning: " + rejected.getMessage());

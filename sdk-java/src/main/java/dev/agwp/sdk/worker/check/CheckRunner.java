@@ -3,6 +3,7 @@ package dev.agwp.sdk.worker.check;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.worker.git.CommitNotFoundException;
 import dev.agwp.sdk.worker.git.GitCheckout;
+import dev.agwp.sdk.worker.process.Secrets;
 import dev.agwp.spec.check.InputDigest;
 import dev.agwp.spec.check.RunSpec;
 import dev.agwp.spec.check.SetupFailure;
@@ -30,6 +31,7 @@ public final class CheckRunner {
   private final ScriptLauncher launcher;
   private final Map<String, String> operatorVariables;
   private final Map<String, String> secrets;
+  private final List<String> maskedValues;
   private final Consumer<String> warnings;
 
   CheckRunner(GitCheckout checkout, Sandbox sandbox, Duration killGrace, Map<String, String> operatorVariables, Map<String, String> secrets,
@@ -39,12 +41,14 @@ public final class CheckRunner {
     this.launcher = new ScriptLauncher(sandbox, killGrace);
     this.operatorVariables = operatorVariables;
     this.secrets = secrets;
+    this.maskedValues = Stream.of(checkout.secrets().stream(), secrets.values().stream().flatMap(Secrets::declared),
+        Secrets.inVariables(operatorVariables).stream()).flatMap(values -> values).toList();
     this.warnings = warnings;
   }
 
-  /** Returns the values to mask in every check's output. Each line of a secret is masked, because tools indent and wrap what they print. */
+  /** Returns the values to mask in every check's output. */
   public List<String> maskedValues() {
-    return Stream.concat(checkout.secrets().stream(), secrets.values().stream().flatMap(String::lines)).toList();
+    return maskedValues;
   }
 
   /** Runs a check until a try passes or its retries are exhausted. */

@@ -1,10 +1,9 @@
 package dev.agwp.sdk.worker.git;
 
+import static dev.agwp.sdk.worker.process.Secrets.percentDecoded;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.agwp.sdk.nullness.NullMarked;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,8 +40,9 @@ public final class GitRepository {
     // In an HTTP URL, a user name without a password is usually a token.
     if (url.matches() && (url.group("password") != null || urlOrPath.startsWith("http"))) {
       String secret = url.group("password") == null || url.group("password").isEmpty() ? url.group("user") : url.group("password");
-      return new GitRepository(urlOrPath, url.group("scheme") + url.group("rest"), List.of(secret, decoded(secret)),
-          Map.of("CHECKOUT_USERNAME", decoded(url.group("user")), "CHECKOUT_PASSWORD", decoded(requireNonNullElse(url.group("password"), ""))));
+      return new GitRepository(urlOrPath, url.group("scheme") + url.group("rest"), List.of(secret, percentDecoded(secret)),
+          Map.of("CHECKOUT_USERNAME", percentDecoded(url.group("user")), "CHECKOUT_PASSWORD",
+              percentDecoded(requireNonNullElse(url.group("password"), ""))));
     }
     if (REMOTE.matcher(urlOrPath).matches()) {
       return new GitRepository(urlOrPath, urlOrPath, List.of(), Map.of());
@@ -52,14 +52,6 @@ public final class GitRepository {
     }
     String path = Path.of(urlOrPath).toAbsolutePath().toString();
     return new GitRepository(path, path, List.of(), Map.of());
-  }
-
-  private static String decoded(String secret) {
-    try {
-      return URLDecoder.decode(secret.replace("+", "%2B"), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException notEncoded) {
-      return secret;
-    }
   }
 
   /** Returns the clone of a submodule that this repository has, if it is on the worker's machine. */

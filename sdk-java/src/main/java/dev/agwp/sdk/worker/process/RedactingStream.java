@@ -4,22 +4,29 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.agwp.sdk.nullness.NullMarked;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * Replaces secrets with {@code ***} and copies the result to several streams. Bytes that could be the start of a secret are held back until the next
- * write or {@link #close}, so the result does not depend on how the output is split into writes. Not thread-safe.
+ * Replaces secrets and the passwords of URLs with {@code ***}, and copies the result to several streams. Bytes that could be the start of a secret
+ * are held back until the next write or {@link #close}, so the result does not depend on how the output is split into writes. Not thread-safe.
  */
 @NullMarked
 public final class RedactingStream extends OutputStream {
   private static final byte[] MASK = "***".getBytes(UTF_8);
+  /** The bounds limit how much output is held back. Quotes and angle brackets end a URL in JSON and XML. */
+  private static final Pattern URL_PASSWORD = Pattern.compile("://[^:/\\s\"<>]{0,256}:([^/\\s\"<>]{" + Secrets.LENGTH_MIN + ",4096})@");
+  private static final Pattern UNFINISHED_URL = Pattern.compile(":(/(/[^/\\s\"<>]{0,4353}+)?)?\\z");
 
   private final Supplier<Collection<String>> currentSecrets;
   private final List<OutputStream> sinks;
@@ -38,6 +45,17 @@ public final class RedactingStream extends OutputStream {
     addSecrets();
   }
 
+  /** Returns the text with its secrets masked. */
+  public static String mask(String text, Collection<String> secrets) {
+    ByteArrayOutputStream masked = new ByteArrayOutputStream();
+    try (OutputStream masking = new RedactingStream(() -> secrets, List.of(masked))) {
+      masking.write(text.getBytes(UTF_8));
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    return masked.toString(UTF_8);
+  }
+
   @Override
   public void write(int octet) throws IOException {
     write(new byte[] {(byte) octet}, 0, 1);
@@ -47,7 +65,9 @@ public final class RedactingStream extends OutputStream {
   public void write(byte[] bytes, int from, int length) throws IOException {
     addSecrets();
     String text = heldBack + new String(bytes, from, length, ISO_8859_1);
-    int end = text.length();
+    URL_PASSWORD.matcher(text).results().forEach(url -> secretBytes.set(url.start(1), url.end(1)));
+    Matcher unfinishedUrl = UNFINISHED_URL.matcher(text);
+    int end = unfinishedUrl.find() ? unfinishedUrl.start() : text.length();
     for (String pattern : patterns) {
       for (int at = text.indexOf(pattern); at >= 0; at = text.indexOf(pattern, at + 1)) {
         secretBytes.set(at, at + pattern.length());

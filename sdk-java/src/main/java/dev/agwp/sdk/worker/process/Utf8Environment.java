@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 public final class Utf8Environment {
   public static final Charset LOCALE_CHARSET =
       Runtime.version().feature() == 17 ? Charset.defaultCharset() : Charset.forName(System.getProperty("sun.jnu.encoding"));
-  /** 70 is neither "passed" nor "failed". The first argument is a line break, which the line itself cannot contain. */
-  private static final String SCRIPT = "IFS= read -r agwp_line && eval \"$agwp_line\" || exit 70; shift; exec \"$@\"";
+  /** Status 75 retries the job. The first argument is a line break, which the line itself cannot contain. */
+  private static final String SCRIPT = "IFS= read -r agwp_line && eval \"$agwp_line\" || exit 75; shift; exec \"$@\"";
 
   private final String exports;
 

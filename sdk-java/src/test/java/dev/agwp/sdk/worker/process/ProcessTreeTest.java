@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -53,6 +55,22 @@ public final class ProcessTreeTest {
         + "hop() { (($1 < 3000)) && { sleep 0.01; hop $(($1 + 1)) & }; }; hop 0; echo ready; read -r");
 
     assertThat(new ProcessBuilder("flock", "-w", "2", lock.toString(), "true").start().waitFor()).isZero();
+  }
+
+  @Test
+  void ps_finds_a_process_by_the_mark_in_its_environment_but_not_in_its_arguments() throws IOException {
+    Command.installed("ps", "procps");
+    String mark = UUID.randomUUID().toString();
+    ProcessBuilder builder = new ProcessBuilder("cat");
+    builder.environment().put(ProcessTree.MARK, UUID.randomUUID() + " " + mark);
+    Process marked = builder.start();
+    Process other = new ProcessBuilder("grep", mark).start();
+    try {
+      assertThat(TreeKiller.markedAccordingToPs(mark)).containsExactly(marked.toHandle());
+    } finally {
+      marked.destroy();
+      other.destroy();
+    }
   }
 
   private List<String> saidUntilItsEnd(String script) throws IOException {

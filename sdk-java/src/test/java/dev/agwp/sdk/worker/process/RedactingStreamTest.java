@@ -22,6 +22,9 @@ final class RedactingStreamTest {
       abc,abcdef  | abcdef abcde abc    | *** ***de ***
       abcd,cdef   | abcdef abcde.       | *** ***e.
       aba         | ababa ab            | *** ab
+      unrelated   | a://u:long@pass@h/x | a://u:***@h/x
+      unrelated   | a://u:1234567@h b:  | a://u:1234567@h b:
+      unrelated   | a://h:8080/user/x@y | a://h:8080/user/x@y
       'x,, '      | a x b               | a *** b
       """)
   void secrets_are_masked_however_the_output_is_split(String secrets, String output, String expected) throws IOException {

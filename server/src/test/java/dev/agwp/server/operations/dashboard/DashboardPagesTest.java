@@ -104,7 +104,7 @@ final class DashboardPagesTest {
   void plain_command_shows_the_end_of_its_output_without_colour_codes() {
     assertThat(demo.api.job(demo.failedCommand).get("summary").asText()).contains("\033[32m", "cart case 100");
     browser.page("jobs?queue=nightly");
-    assertThat(browser.text("tbody")).contains("suite: cart · [AssertionError", "suite: cart, report: true · exit_status_2: ")
+    assertThat(browser.text("tbody")).contains("suite: cart · [AssertionError", "suite: cart, report: true · exit_status_75: ")
         .doesNotContain("cart case", "\033");
 
     browser.page("jobs/" + demo.failedCommand);
@@ -114,7 +114,7 @@ final class DashboardPagesTest {
     browser.click("Show the whole log");
     browser.awaitText("Download log");
     browser.page("jobs/" + demo.crashedCommand);
-    assertThat(browser.text(".notice pre")).startsWith("exit_status_2:").contains("coverage.txt").doesNotContain("cart case", "\033");
+    assertThat(browser.text(".notice pre")).startsWith("exit_status_75:").contains("coverage.txt").doesNotContain("cart case", "\033");
   }
 
   @Test

@@ -53,7 +53,7 @@ final class DemoData {
     failedCommand = enqueueNightly("{\"suite\": \"cart\"}");
     shop.runOnce("nightly", "runner-1", DemoShop.TESTS, 1);
     crashedCommand = enqueueNightly("{\"suite\": \"cart\", \"report\": true}");
-    shop.runOnce("nightly", "runner-1", DemoShop.TESTS + "; cat coverage.txt || exit 2", 3);
+    shop.runOnce("nightly", "runner-1", DemoShop.TESTS + "; cat coverage.txt || exit 75", 3);
     failedCheck = api.get("/v1/jobs?queue=ci&outcome=failed").ok().at("/jobs/0/job_id").asText();
     IntStream.range(0, 14).forEach(i -> enqueue("deploy", "preview", "pr=" + (4810 + i)));
     database.change("update job set run_at = run_at - 1380000, created_at = created_at - 1380000 where queue = 'deploy'");
