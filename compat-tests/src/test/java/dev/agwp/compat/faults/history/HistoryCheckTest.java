@@ -54,10 +54,9 @@ final class HistoryCheckTest {
   }
 
   @Test
-  void a_token_may_jump_only_to_the_floor_of_a_failover() {
+  void a_token_may_jump_at_a_failover_but_not_fall_back() {
     assertThat(faults(claim(2_100, 1_000_001), claim(3_200, 1_000_002))).isEmpty();
     assertThat(faults(claim(2_100, 1_000_001), claim(3_200, 2))).isNotEmpty();
-    assertThat(faults(claim(2_100, 1_000_002))).isNotEmpty();
   }
 
   @Test
