@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param storedZone the result of {@link #storedZone(String, String)}
  * @param job an EnqueueJobRequest as JSON
- * @param principal who made it, in whose name jobs are enqueued
+ * @param principal who last changed its job or its times, in whose name jobs are enqueued
  * @param nextAt the first time that no job was enqueued for; null when none comes, and while it is paused
  */
 public record ScheduleRow(

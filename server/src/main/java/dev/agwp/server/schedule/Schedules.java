@@ -132,9 +132,11 @@ final class Schedules {
       // No server has looked yet, and the run stays, but not for another job that is not for then. New times must not be made up for from then on.
       next = sameTimes ? before.nextAt() : missedRuns.equals("all") ? now : RunTimes.apart(before.nextAt(), next);
     }
+    // Whoever only pauses or resumes a schedule is not the author of its jobs.
+    String principal = sameTimes && isSameJob(job, before) ? before.principal() : caller.principal();
     String storedZone = ScheduleRow.storedZone(cron, timeZone);
     return new ScheduleRow(name, cron, storedZone, job == null ? before.queue() : request.getJob().getQueue(), orElse(job, before == null ? null
-        : before.job()), caller.principal(), missedRuns, paused, paused ? null : next, before == null ? null : before.lastRunAt(),
+        : before.job()), principal, missedRuns, paused, paused ? null : next, before == null ? null : before.lastRunAt(),
         before == null ? null : before.lastJobId());
   }
 

@@ -3,13 +3,16 @@ package dev.agwp.server.schedule;
 import static dev.agwp.server.schedule.SchedulesTest.comesNow;
 import static dev.agwp.server.schedule.SchedulesTest.set;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.spec.audit.Event.Field;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
@@ -45,6 +48,31 @@ final class RunScheduleTest {
     assertThat(List.of(first.status(), second.status())).containsExactly(201, 200);
     assertThat(second.json().get("job_id")).isEqualTo(first.json().get("job_id"));
     assertThat(api.get("/v1/schedules/s").ok().has("next_runs")).isFalse();
+  }
+
+  @EveryDatabase
+  void scheduled_runs_are_credited_to_whoever_last_changed_the_job_or_the_times(TestDatabase database) {
+    Api api = database.serve();
+    Api author = api.as(database.aToken("author", Scope.ENQUEUE));
+    Api operator = api.as(database.aToken("operator", Scope.ENQUEUE));
+    set(author, "s", YEARLY, "\"job\": {\"queue\": \"q\"}").ok();
+    set(operator, "s", "\"paused\": true").ok();
+    set(operator, "s", "\"paused\": false", YEARLY, "\"job\": {\"queue\": \"q\"}").ok();
+    assertThat(principalOfRun(database, 1)).isEqualTo("author");
+
+    set(operator, "s", "\"job\": {\"queue\": \"other\"}").ok();
+    assertThat(principalOfRun(database, 2)).isEqualTo("operator");
+
+    set(author, "s", "\"cron\": \"0 0 2 1 *\"").ok();
+    assertThat(principalOfRun(database, 3)).isEqualTo("author");
+  }
+
+  private static String principalOfRun(TestDatabase database, int run) {
+    comesNow(database, Duration.ofSeconds(1));
+    await().until(() -> database.number("select count(*) from job") == run);
+    AuditRows.awaitSealed(database);
+    return AuditRows.events(database).stream().filter(event -> event.text(Field.KIND).equals("job_enqueued")).toList().get(run - 1)
+        .text(Field.PRINCIPAL);
   }
 
   @EveryDatabase
