@@ -36,7 +36,7 @@ final class GateEndToEndTest {
         unit:
           queue: ci
           after: [lint]
-          payload: {target: unit, seed: 9007199254740993, ratio: 0.10000000000000000001, go: 1.20, id: 1234e56, name: "é"}
+          payload: {target: unit, seed: 9007199254740993, ratio: 0.10000000000000000001, go: 1.20, id: 1.234E+59, name: "é"}
       """;
 
   private final List<Process> processes = new ArrayList<>();

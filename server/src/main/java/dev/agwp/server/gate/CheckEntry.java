@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** One entry under {@code checks}, together with the file's {@code defaults}. */
@@ -110,6 +109,7 @@ final class CheckEntry {
     if (RunSpec.isIn(fields.path("payload"))) {
       throw error("payload", "has a key that starts with " + RunSpec.KEY_PREFIX + ", which is reserved for checks with run");
     }
+    rejectChangedValues(pointer.appendProperty("payload"));
     return new Check(name, fields, optional);
   }
 
@@ -148,20 +148,25 @@ final class CheckEntry {
 
   /** Returns a line for each value that will not do what the file appears to say. */
   Stream<String> warnings() {
-    return Stream.concat(changedValues(pointer.appendProperty("payload")), new RunKeys(this).warnings());
+    return new RunKeys(this).warnings();
   }
 
-  private Stream<String> changedValues(JsonPointer at) {
+  /** Rejects each value that a worker would not receive as it is written, such as the postal code 01234. */
+  private void rejectChangedValues(JsonPointer at) {
     JsonNode value = document.root().at(at);
     if (value.isObject()) {
-      return value.propertyStream().flatMap(member -> changedValues(at.appendProperty(member.getKey())));
+      value.fieldNames().forEachRemaining(key -> rejectChangedValues(at.appendProperty(key)));
+    } else if (value.isArray()) {
+      for (int i = 0; i < value.size(); i++) {
+        rejectChangedValues(at.appendIndex(i));
+      }
+    } else {
+      String source = (document.lostExclamationMark(at) ? "! " : "") + document.sourceText(at);
+      boolean isExplicitNull = value.isNull() && (source.isEmpty() || source.equals("~"));
+      if (!isExplicitNull && !value.asText().equals(source)) {
+        throw document.error(at, "YAML would change the payload value " + source + " to " + value.asText() + "; quote it to keep its text, or write "
+            + value.asText());
+      }
     }
-    if (value.isArray()) {
-      return IntStream.range(0, value.size()).boxed().flatMap(index -> changedValues(at.appendIndex(index)));
-    }
-    String source = (document.lostExclamationMark(at) ? "! " : "") + document.sourceText(at);
-    boolean changed = (value.isNumber() || value.isBoolean() || value.isTextual()) && !value.asText().equals(source);
-    return changed ? Stream.of(document.location(at) + ": the worker receives " + source + " as " + value.asText() + "; quote it to keep its text")
-        : Stream.empty();
   }
 }

@@ -26,11 +26,11 @@ final class ChecksFileTest {
         checks:
           a:
             queue: q
-            payload: {on: no, day: 2027-01-04, time: 1:30, ten: 010, hex: 0x1F, none: ~, id: 9007199254740993, ratio: 0.10000000000000000001, s: "1"}
+            payload: {on: no, day: 2027-01-04, time: 1:30, ten: 10, go: 1.20, none: ~, id: 9007199254740993, ratio: 0.10000000000000000001, s: "1"}
         """).checks().get(0);
 
     assertThat(check.fields().get("payload")).hasToString("""
-        {"on":"no","day":"2027-01-04","time":"1:30","ten":10,"hex":31,"none":null,"id":9007199254740993,"ratio":0.10000000000000000001,"s":"1"}""");
+        {"on":"no","day":"2027-01-04","time":"1:30","ten":10,"go":1.20,"none":null,"id":9007199254740993,"ratio":0.10000000000000000001,"s":"1"}""");
   }
 
   @Test
@@ -57,22 +57,14 @@ final class ChecksFileTest {
         .isEqualTo(Sha256.of("{\"a\":{\"queue\":\"q\"},\"b\":{\"payload\":{\"go\":1.2},\"queue\":\"q\"}}".getBytes(UTF_8)));
   }
 
-  @Test
-  void a_payload_value_whose_text_changes_gets_a_warning_with_its_line() {
-    ChecksFile file = read("""
-        checks:
-          a:
-            queue: q
-            timeout_seconds: 060
-            payload:
-              mode: 0755
-              commits: [1234e56, 0x1F]
-              debug: True
-              unchanged: {go: 1.20, id: "0123456", n: -3, none: ~}
-        """);
+  @ParameterizedTest
+  @CsvSource({"01234, 1234", "1234e56, 1.234E+59", "0x1F, 31", "0o17, 15", "+49, 49", ".5, 0.5", "True, true", "NULL, null", "! rg x, rg x"})
+  void payload_value_that_yaml_would_change_is_rejected(String source, String changed) {
+    String file = "x-shared: &shared\n  ids: [%s]\nchecks:\n  a: {queue: q, payload: {nested: {<<: *shared}}}\n";
 
-    assertThat(file.warnings()).map(warning -> warning.replaceAll(".*\\.yaml:|;.*", "")).containsExactly("6: the worker receives 0755 as 755",
-        "7: the worker receives 1234e56 as 1.234E+59", "7: the worker receives 0x1F as 31", "8: the worker receives True as true");
+    assertThatThrownBy(() -> read(file.formatted(source)))
+        .hasMessageContaining(":2: YAML would change the payload value " + source + " to " + changed);
+    assertThat(read(file.formatted("'" + source + "'")).checks().get(0).payload().at("/nested/ids/0").textValue()).isEqualTo(source);
   }
 
   @Test
@@ -98,11 +90,10 @@ final class ChecksFileTest {
   }
 
   @Test
-  void folded_lines_and_a_payload_that_loses_its_exclamation_mark_get_a_warning() {
-    ChecksFile file = read("checks:\n  a:\n    run: >\n      one\n      two\n  b:\n    run: >\n      one\n  c: {queue: q, payload: {run: ! rg x}}\n");
+  void folded_lines_get_a_warning() {
+    ChecksFile file = read("checks:\n  a:\n    run: >\n      one\n      two\n  b:\n    run: >\n      one\n");
 
-    assertThat(file.warnings()).satisfiesExactly(warning -> assertThat(warning).contains(":3: YAML joins these lines"),
-        warning -> assertThat(warning).contains(":9: the worker receives ! rg x as rg x"));
+    assertThat(file.warnings()).satisfiesExactly(warning -> assertThat(warning).contains(":3: YAML joins these lines"));
   }
 
   @Test
