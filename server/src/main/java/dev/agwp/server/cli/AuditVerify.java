@@ -38,7 +38,8 @@ import picocli.CommandLine.Spec;
         "",
         "Detects an edit (an event does not match its hash), a deletion (an event is missing), a fork (the chain is valid but does not match the "
             + "checkpoint) and a truncation (the log ends too early).",
-        "Exit status: 0 intact, 1 tampered, 2 usage error or verification not possible."})
+        "Exit status: 0 intact, 1 tampered, 2 usage error, or something could not be verified: a checkpoint that covers only deleted events, an "
+            + "archive file that does not match, or an unreadable table."})
 final class AuditVerify implements Callable<Integer> {
   private static final int INTACT = 0;
   private static final int TAMPERED = 1;
@@ -62,9 +63,8 @@ final class AuditVerify implements Callable<Integer> {
           + "(default: start at the checkpoint that replaces deleted events).")
   private Path[] archives;
 
-  @Option(names = "--strict",
-      description = "Exit with 2 if the log is intact but something could not be verified: a checkpoint that covers only deleted events, an archive "
-          + "file that does not match, or an unreadable audit_cut table (default: only warn).")
+  @Option(names = "--strict", description = "Has no effect, because verification is always strict.")
+  @SuppressWarnings("unused")
   private boolean strict;
 
   @Spec
@@ -82,7 +82,7 @@ final class AuditVerify implements Callable<Integer> {
       Verdict verdict = log.run();
       progress.close();
       int status = tell(verdict, checkpoints, log.cutOff());
-      return status == INTACT && tellUnchecked(log, checkpoints) && strict ? UNREADABLE : status;
+      return status == INTACT && tellUnchecked(log, checkpoints) ? UNREADABLE : status;
     } catch (CannotOpenDatabase | ApiException | PersistenceException unreadable) {
       command.commandLine().getErr().println("Could not read the audit log: " + DatabaseOption.why(unreadable));
       return UNREADABLE;
@@ -142,7 +142,8 @@ final class AuditVerify implements Callable<Integer> {
   private boolean tellUnchecked(VerifyLog log, List<Checkpoint> checkpoints) {
     List<String> unchecked = new ArrayList<>();
     IntStream.range(0, since.size()).filter(i -> checkpoints.get(i).size() < log.cutOff()).mapToObj(since::get).forEach(
-        file -> unchecked.add(file + " covers only deleted events; if it is newer than --retain-audit, they were deleted too early"));
+        file -> unchecked.add(file + " covers only deleted events; if it is newer than --retain-audit, they were deleted too early. "
+            + "Add --archive, or omit an older checkpoint"));
     log.filesAside().forEach(file -> unchecked.add(file + " has events that differ from this log; it is either left over from a restore or forged"));
     if (log.isCutUnread()) {
       unchecked.add("the start of the log as servers see it; grant select on audit_cut");

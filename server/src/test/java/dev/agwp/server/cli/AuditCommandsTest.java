@@ -60,7 +60,7 @@ final class AuditCommandsTest {
   }
 
   @Test
-  void who_may_read_the_log_but_not_its_cut_verifies_a_whole_log_as_ever_and_no_other() {
+  void verification_is_incomplete_without_access_to_audit_cut() {
     try (TestDatabase database = TestDatabase.postgresql()) {
       database.serve().aClaimedJob("w1");
       AuditRows.awaitSealed(database);
@@ -69,7 +69,7 @@ final class AuditCommandsTest {
       database.change("grant select on audit_event, audit_head to " + role);
       String[] verify = {"audit", "verify", "--db", database.url().replace("user=postgres", "user=" + role)};
 
-      assertThat(here(verify)).isEqualTo(new Ran(0, "intact: 2 events, verified without a checkpoint\n",
+      assertThat(here(verify)).isEqualTo(new Ran(2, "intact: 2 events, verified without a checkpoint\n",
           "Not verified: the start of the log as servers see it; grant select on audit_cut\n"));
       AuditRows.unlock(database);
       database.change("delete from audit_event where seq = 1");

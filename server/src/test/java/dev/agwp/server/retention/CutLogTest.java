@@ -97,7 +97,7 @@ final class CutLogTest {
     assertThat(tooEarly.status()).isEqualTo(2);
     assertThat(tooEarly.err()).contains("events 1 to 4 were deleted", "Add --archive or a later checkpoint");
     Ran both = verify(database, "--since", early.toString(), late.toString());
-    assertThat(both.status()).isZero();
+    assertThat(both.status()).isEqualTo(2);
     assertThat(both.err()).startsWith("Not verified: " + early + " covers only deleted events").hasLineCount(1);
     assertThat(verify(database, "--strict", "--since", early.toString(), late.toString()).status()).isEqualTo(2);
     assertThat(lines("audit-v1-")).extracting(event -> event.get("seq").asInt()).containsExactly(1, 2, 3, 4);
@@ -335,7 +335,7 @@ final class CutLogTest {
 
     write(file, forged);
 
-    Ran verified = verify(database, "--archive", archive.toString(), "--strict");
+    Ran verified = verify(database, "--archive", archive.toString());
     assertThat(verified.status()).isEqualTo(2);
     assertThat(verified.err()).startsWith("Not verified: " + file + " has events that differ").hasLineCount(1);
   }
