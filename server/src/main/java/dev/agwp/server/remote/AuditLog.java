@@ -29,6 +29,13 @@ final class AuditLog {
     return Server.items(server.get("/v1/audit/events?limit=" + PAGE + "&after=" + seq), "events").toList();
   }
 
+  /** Returns the events up to the current end of the log, oldest first. Pages are read on demand. */
+  Stream<JsonNode> all() {
+    long last = last();
+    return Stream.iterate(after(0), page -> !page.isEmpty(), page -> after(page.get(page.size() - 1).path("seq").asLong()))
+        .flatMap(List::stream).takeWhile(event -> event.path("seq").asLong() <= last);
+  }
+
   /** The latest that are wanted, among the last {@link #LOOKED_AT_MAX}; in their order. */
   List<JsonNode> latest(int most, Predicate<JsonNode> isWanted) {
     Deque<JsonNode> found = new ArrayDeque<>();

@@ -6,10 +6,9 @@ import dev.agwp.server.cli.Table;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Finds keys that occur twice in a JSON object. The server would reject them, but a command parses the request and sends only the last value. */
@@ -17,13 +16,12 @@ final class DuplicateKeys {
   private DuplicateKeys() {}
 
   /**
-   * Returns a warning for each repetition.
+   * Returns an error message for the first repetition, if there is one.
    *
    * @param label names the file or argument
    * @param json starts with a valid JSON object
    */
-  static List<String> warnings(String label, String json) {
-    List<String> warnings = new ArrayList<>();
+  static Optional<String> find(String label, String json) {
     Deque<Set<String>> openObjects = new ArrayDeque<>();
     try (JsonParser parser = Server.JSON.createParser(json)) {
       do {
@@ -33,13 +31,13 @@ final class DuplicateKeys {
         } else if (token == JsonToken.END_OBJECT) {
           openObjects.pop();
         } else if (token == JsonToken.FIELD_NAME && !openObjects.element().add(parser.currentName())) {
-          warnings.add(Table.printable("Warning: " + label + " repeats the key " + parser.getParsingContext().pathAsPointer() + " at line "
-              + parser.currentTokenLocation().getLineNr() + "; the last value is used."));
+          return Optional.of(Table.printable(label + " repeats the key " + parser.getParsingContext().pathAsPointer() + " at line "
+              + parser.currentTokenLocation().getLineNr() + "; remove one of the values"));
         }
       } while (!openObjects.isEmpty());
     } catch (IOException invalid) {
       throw new UncheckedIOException(invalid);
     }
-    return warnings;
+    return Optional.empty();
   }
 }

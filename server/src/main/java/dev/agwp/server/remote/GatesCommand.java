@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -16,6 +17,7 @@ final class GatesCommand {
   @Command(name = "list", description = "Lists gates, newest first.")
   static final class ListGates extends Listing {
     private static final int MAX_PAGE_SIZE = 100;
+    private static final int DEFAULT_LIMIT = 20;
 
     @Option(names = "--commit", paramLabel = "HEX", description = "Only this commit. Its first 4 digits are enough.")
     private Optional<String> commit = Optional.empty();
@@ -32,17 +34,27 @@ final class GatesCommand {
     @Option(names = "--text", paramLabel = "TEXT", description = "Only commits whose subject line contains this, in any letter case.")
     private Optional<String> text = Optional.empty();
 
-    @Option(names = "--limit", paramLabel = "N", defaultValue = "20", description = "Maximum number of results (default: ${DEFAULT-VALUE}).")
-    private int limit;
+    @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: " + DEFAULT_LIMIT + ", or all with --json).")
+    private Optional<Integer> specifiedLimit = Optional.empty();
 
     @Override
     protected List<JsonNode> items(Server server) {
+      int limit = specifiedLimit.orElse(DEFAULT_LIMIT);
       if (limit < 1) {
         throw wrong("--limit must be at least 1, got " + limit);
       }
+      return gates(server, Math.min(limit, MAX_PAGE_SIZE)).limit(limit).toList();
+    }
+
+    @Override
+    protected Optional<Stream<JsonNode>> unlimitedItems(Server server) {
+      return specifiedLimit.isPresent() ? Optional.empty() : Optional.of(gates(server, MAX_PAGE_SIZE));
+    }
+
+    private Stream<JsonNode> gates(Server server, int pageSize) {
       String query = parameter("commit", commit.map(hex -> hex.toLowerCase(Locale.ROOT))) + parameter("repository", repository)
           + parameter("branch", branch) + parameter("author", author) + parameter("text", text);
-      return server.list("/v1/gates?page_size=" + Math.min(limit, MAX_PAGE_SIZE) + query, "gates").limit(limit).toList();
+      return server.list("/v1/gates?page_size=" + pageSize + query, "gates");
     }
 
     private static String parameter(String name, Optional<String> value) {

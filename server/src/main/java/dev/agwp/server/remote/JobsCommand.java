@@ -8,7 +8,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -37,27 +39,38 @@ public final class JobsCommand implements Runnable {
 
   @Command(name = "list", description = "Lists jobs, newest first.")
   static final class Show extends Listing {
+    private static final int DEFAULT_LIMIT = 100;
+
     @Mixin
     private JobFilter filter;
 
     @Mixin
     private IdentifierFilter identifiers;
 
-    @Option(names = "--limit", paramLabel = "N", defaultValue = "100", description = "Maximum number of results (default: ${DEFAULT-VALUE}).")
-    private int limit;
+    @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: " + DEFAULT_LIMIT + ", or all with --json).")
+    private Optional<Integer> specifiedLimit = Optional.empty();
 
     @Override
     protected List<JsonNode> items(Server server) {
+      int limit = specifiedLimit.orElse(DEFAULT_LIMIT);
       if (limit < 1) {
         throw wrong("--limit must be 1 or more, got " + limit);
       }
-      List<JsonNode> jobs = server.list("/v1/jobs?page_size=1000" + filter.query(server) + identifiers.query(server), "jobs")
-          .limit(limit + 1L).toList();
+      List<JsonNode> jobs = jobs(server).limit(limit + 1L).toList();
       if (jobs.size() <= limit) {
         return jobs;
       }
       err().println("Showing only the newest " + limit + ". To see other jobs, raise --limit or add a filter.");
       return jobs.subList(0, limit);
+    }
+
+    @Override
+    protected Optional<Stream<JsonNode>> unlimitedItems(Server server) {
+      return specifiedLimit.isPresent() ? Optional.empty() : Optional.of(jobs(server));
+    }
+
+    private Stream<JsonNode> jobs(Server server) {
+      return server.list("/v1/jobs?page_size=1000" + filter.query(server) + identifiers.query(server), "jobs");
     }
 
     @Override

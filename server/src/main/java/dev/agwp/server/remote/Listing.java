@@ -3,6 +3,8 @@ package dev.agwp.server.remote;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.cli.Table;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Option;
 
@@ -20,6 +22,11 @@ abstract class Listing extends RemoteCommand {
   protected abstract List<JsonNode> items(Server server);
 
   protected abstract Table table(List<JsonNode> items, Server server);
+
+  /** For a listing that has a default limit: returns all items lazily, unless the user specified a limit. {@code --json} prints these items. */
+  protected Optional<Stream<JsonNode>> unlimitedItems(Server server) {
+    return Optional.empty();
+  }
 
   /** Names the items in the message for an empty result. */
   protected String pluralNoun() {
@@ -63,6 +70,12 @@ abstract class Listing extends RemoteCommand {
   }
 
   private int show(Server server, String before) {
+    Optional<Stream<JsonNode>> unlimited = json ? unlimitedItems(server) : Optional.empty();
+    if (unlimited.isPresent()) {
+      out().print(before);
+      unlimited.get().takeWhile(item -> isOutputTaken()).forEach(item -> out().println(Server.text(item)));
+      return DONE;
+    }
     List<JsonNode> items = items(server);
     out().print(before);
     if (json) {

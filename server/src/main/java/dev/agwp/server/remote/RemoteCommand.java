@@ -149,7 +149,7 @@ public abstract class RemoteCommand implements Callable<Integer> {
         fields.propertyStream().map(Map.Entry::getKey).filter(field -> !known.contains(field)).findFirst().ifPresent(field -> {
           throw wrong(label + " has no field " + field + "; valid fields: " + String.join(", ", known));
         });
-        DuplicateKeys.warnings(label, argument).forEach(err()::println);
+        rejectDuplicateKeys(label, argument);
         return fields;
       }
       throw wrong(label + " must be a JSON object such as " + example);
@@ -158,6 +158,12 @@ public abstract class RemoteCommand implements Callable<Integer> {
     } catch (NumberFormatException tooGreat) {
       throw wrong(label + " contains a number whose exponent is out of range");
     }
+  }
+
+  final void rejectDuplicateKeys(String label, String json) {
+    DuplicateKeys.find(label, json).ifPresent(error -> {
+      throw wrong(error);
+    });
   }
 
   protected final ParameterException wrong(String what) {

@@ -34,7 +34,7 @@ final class ScheduledJobOptions {
     String expected = "--payload must be a JSON object such as {\"path\": \"a.txt\"}";
     try {
       if (Server.JSON.reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(json) instanceof ObjectNode object) {
-        DuplicateKeys.warnings("--payload", json).forEach(command.err()::println);
+        command.rejectDuplicateKeys("--payload", json);
         return object;
       }
       throw command.wrong(expected);

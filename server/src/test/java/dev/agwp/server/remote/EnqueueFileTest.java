@@ -54,24 +54,21 @@ final class EnqueueFileTest {
   }
 
   @Test
-  void duplicate_keys_give_warnings_and_the_last_value_is_used() throws IOException {
-    String file = file("""
-        {"queue": "first", "payload": {"steps": [{"run": 1}, {"run": 2,
-         "run": 3}], "queue": "nested"},
-         "queue": "last"}""", UTF_8);
+  void duplicate_key_in_an_argument_is_rejected() {
+    Ran request = enqueue("bad", "{\"priority\": 1, \"priority\": 2}");
+    Ran payload = here("schedules", "set", "s", "@yearly", "--queue=bad", "--payload={\"a\": 1, \"a\": 2}", "--server", api.base().toString());
 
-    Ran ran = enqueue("--file", file);
-
-    assertThat(ran.err().lines()).containsExactly(
-        "Warning: " + file + " repeats the key /payload/steps/1/run at line 2; the last value is used.",
-        "Warning: " + file + " repeats the key /queue at line 3; the last value is used.");
-    assertThat(ran.status()).isZero();
-    assertThat(api.job(ran.out().strip()).path("queue").asText()).isEqualTo("last");
+    assertThat(request.status()).isEqualTo(2);
+    assertThat(request.err()).startsWith("REQUEST repeats the key /priority");
+    assertThat(payload.status()).isEqualTo(2);
+    assertThat(payload.err()).startsWith("--payload repeats the key /a");
+    assertThat(api.get("/v1/jobs?queue=bad").ok().path("jobs")).isEmpty();
+    api.get("/v1/schedules/s").refused(404, "not_found");
   }
 
   @Test
-  void duplicate_key_in_an_argument_gives_a_warning() {
-    assertThat(enqueue("files", "{\"priority\": 1, \"priority\": 2}").err()).startsWith("Warning: REQUEST repeats the key /priority");
+  void same_key_in_different_objects_is_accepted() {
+    assertThat(enqueue("files", "{\"payload\": {\"steps\": [{\"run\": 1}, {\"run\": 2}], \"run\": 3}}").status()).isZero();
   }
 
   @Test
@@ -87,6 +84,9 @@ final class EnqueueFileTest {
       {"queue": "bad"} {"queue": "bad"}        | must contain one JSON object, but more follows at line 1, column 18
       [{"queue": "bad"}]                       | must be a JSON object
       {"queue": "bad", "depends_on": []}       | has no field depends_on
+      {"queue": "first", "queue": "bad"}       | repeats the key /queue at line 1
+      {"payload": {"a": [{"b": 1, "b": 2}]}}   | repeats the key /payload/a/0/b at line 1
+      {"queue": "bad", "payload": {"a": 0123}} | is not valid JSON
       {"priority": 1}                          | names no queue
       {"queue": "bad", "payload": {"a": "ü"}}  | is not valid UTF-8
       """)
