@@ -16,6 +16,7 @@ import dev.agwp.server.cli.TokenCommand;
 import dev.agwp.server.cli.Version;
 import dev.agwp.server.cli.Wiring;
 import dev.agwp.server.cli.Wiring.RunningServer;
+import dev.agwp.server.http.RsaKeys;
 import dev.agwp.server.relay.RelayCommand;
 import dev.agwp.server.remote.Agwp;
 import dev.agwp.server.remote.AuditList;
@@ -55,6 +56,7 @@ public final class Main implements Runnable {
   public static void main(String[] args) {
     // In seconds. Java's 30 would be as long an outage when the name of the database moves to its standby.
     System.getProperties().putIfAbsent("sun.net.inetaddr.ttl", "5");
+    RsaKeys.enforceForPeers();
     Agwp.runAndExit(commandLine(args), args);
   }
 

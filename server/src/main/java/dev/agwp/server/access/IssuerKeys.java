@@ -17,6 +17,7 @@ import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.jwk.source.RateLimitReachedException;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jose.util.JSONObjectUtils;
+import dev.agwp.server.http.RsaKeys;
 import java.text.ParseException;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +35,6 @@ import org.slf4j.LoggerFactory;
 final class IssuerKeys {
   private static final Logger LOG = LoggerFactory.getLogger(IssuerKeys.class);
   private static final Set<String> CURVES = Set.of(Curve.P_256.getName(), Curve.Ed25519.getName());
-  /** RFC 7518, 3.3. */
-  private static final int RSA_BITS_MIN = 2_048;
   private static final long FILE_IS_READ_EVERY_MS = 2_000;
   private static final long FILE_IS_READ_AT_MOST_EVERY_MS = 1_000;
   private static final long URL_IS_READ_EVERY_MS = TimeUnit.MINUTES.toMillis(5);
@@ -107,11 +106,19 @@ final class IssuerKeys {
     }
   }
 
-  /** They are taken, since released servers do. */
   private static void warnOfShortOnes(JWKSet keys, JWKSet before) {
-    keys.getKeys().stream().filter(key -> key instanceof RSAKey && key.size() < RSA_BITS_MIN && !before.getKeys().contains(key))
-        .forEach(key -> LOG.warn("an issuer's RSA key with the kid {} has only {} bits, so its JWTs could be forged: "
-            + "have it replaced with a key of {} bits", key.getKeyID(), key.size(), RSA_BITS_MIN));
+    keys.getKeys().stream().filter(key -> isTooShort(key) && !before.getKeys().contains(key))
+        .forEach(key -> LOG.warn("an issuer's RSA key with the kid {} has only {} bits, so its JWTs are rejected: "
+            + "have it replaced with a key of {} bits", key.getKeyID(), modulusBits(key.toRSAKey()), RsaKeys.MIN_BITS));
+  }
+
+  static boolean isTooShort(JWK key) {
+    return key instanceof RSAKey rsa && modulusBits(rsa) < RsaKeys.MIN_BITS;
+  }
+
+  /** The library's {@code size()} also counts leading zeros. */
+  private static int modulusBits(RSAKey key) {
+    return key.getModulus().decodeToBigInteger().bitLength();
   }
 
   private static long msSince(long nanos) {

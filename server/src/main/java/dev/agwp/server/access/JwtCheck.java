@@ -15,6 +15,7 @@ import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
+import dev.agwp.server.http.RsaKeys;
 import dev.agwp.server.problem.Quoted;
 import java.text.ParseException;
 import java.util.Arrays;
@@ -84,6 +85,9 @@ final class JwtCheck {
   private void checkSignature(SignedJWT jwt) throws NotBelieved, KeySourceException {
     for (JWK key : keys.of(jwt.getHeader())) {
       if (isSignedBy(key, jwt)) {
+        if (IssuerKeys.isTooShort(key)) {
+          throw new NotBelieved("the issuer's RSA key has fewer than " + RsaKeys.MIN_BITS + " bits");
+        }
         return;
       }
     }

@@ -135,6 +135,10 @@ public final class TlsFiles implements AutoCloseable {
 
   private void use(List<byte[]> contents) throws IOException {
     Certificate[] chain = PemFiles.certificates(options.certificate(), contents.get(0));
+    RsaKeys.check(options.certificate(), chain);
+    if (options.clientCa() != null) {
+      RsaKeys.check(options.clientCa(), PemFiles.certificates(options.clientCa(), contents.get(2)));
+    }
     current = context(chain, contents);
     endsFirst = Arrays.stream(chain).map(X509Certificate.class::cast).min(Comparator.comparing(X509Certificate::getNotAfter)).orElseThrow();
   }

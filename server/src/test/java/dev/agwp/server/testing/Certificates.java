@@ -39,6 +39,11 @@ public final class Certificates {
     keytool(command.toArray(String[]::new));
   }
 
+  /** Creates an RSA key of this size, and a certificate for it. */
+  public void signRsa(String alias, String name, int bits) {
+    keytool("-alias", alias, "-keyalg", "RSA", "-keysize", String.valueOf(bits), "-dname", name, "-signer", "ca");
+  }
+
   /** Makes a key and a certificate that ends so many seconds after keytool has looked at the clock. */
   public void signEndingSoon(String alias, String name, int seconds) {
     keytool("-alias", alias, "-keyalg", "EC", "-dname", name, "-signer", "ca", "-startdate", "-2d+" + seconds + "S");
