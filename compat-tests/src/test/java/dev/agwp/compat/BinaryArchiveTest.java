@@ -146,8 +146,8 @@ final class BinaryArchiveTest {
   @Test
   void clients_read_server_token_and_ca_file_from_the_environment_and_options_override_them() {
     PrivateAuthority tls = PrivateAuthority.in(directory);
-    String token = run(Map.of(), "agwp-server", "token", "create", "--principal", "me", "--scope", "enqueue,work,read").orThrow()
-        .lines().filter(line -> line.startsWith("agwp_")).findFirst().orElseThrow();
+    String token = run(Map.of(), "agwp-server", "token", "create", "--db=jdbc:sqlite:agwp.db", "--principal=me", "--scope=enqueue,work,read")
+        .orThrow().lines().filter(line -> line.startsWith("agwp_")).findFirst().orElseThrow();
     String ca = tls.ca().toString();
     try (ServerProcess server = ServerProcess.startWith(directory, "--tls-cert=" + tls.certificate(), "--tls-key=" + tls.key())) {
       String url = server.uri().toString();
@@ -189,7 +189,7 @@ final class BinaryArchiveTest {
     Files.writeString(directory.resolve("arguments"), "--db jdbc:sqlite:image.db");
 
     run(Map.of("JDK_JAVA_OPTIONS", "-Djava.io.tmpdir=" + directory.resolve("missing")), directory.resolve("bin/agwp-server").toString(),
-        "token", "list", "@arguments").orThrow();
+        "token", "create", "--principal=me", "--scope=read", "@arguments").orThrow();
 
     assertThat(directory.resolve("image.db")).isNotEmptyFile();
   }

@@ -54,7 +54,7 @@ final class MockGitHubOidc implements AutoCloseable {
     byte[] signedModulus = ((RSAPublicKey) key.getPublic()).getModulus().toByteArray();
     Path keys = Files.writeString(directory.resolve("jwks.json"), "{\"keys\": [{\"kty\": \"RSA\", \"kid\": \"1\", \"e\": \"AQAB\", \"n\": \"%s\"}]}"
         .formatted(base64(Arrays.copyOfRange(signedModulus, 1, signedModulus.length))));
-    return new String[] {"--jwt-issuer", ISSUER, "--jwt-audience", audience, "--jwt-jwks", keys.toString()};
+    return new String[] {"--jwt-issuer", ISSUER, "--jwt-audience", audience, "--jwt-jwks", keys.toString(), "--jwt-principals", "repo:acme/*"};
   }
 
   String token(String audience) {

@@ -30,7 +30,6 @@ public final class Configuration implements IParameterPreprocessor {
   private static final Set<String> RESTRICTIONS = Set.of("--jwt-principals", "--jwt-require-claim", "--jwt-queues-claim");
 
   private final Supplier<CommandSpec> serve;
-  private final List<String> warnings = new ArrayList<>();
   private List<Setting> applied = List.of();
   private boolean isFileFromVariable;
 
@@ -63,7 +62,7 @@ public final class Configuration implements IParameterPreprocessor {
     Stream<String> sources = applied(command).stream()
         .filter(setting -> Pattern.compile(setting.option().longestName() + "(?![\\w-])").matcher(message).find())
         .map(setting -> setting.source() + " sets " + setting.option().longestName());
-    Stream<String> others = isServe(command) ? Stream.concat(variablesInEffect(command).stream(), warnings(command).stream()) : Stream.empty();
+    Stream<String> others = isServe(command) ? variablesInEffect(command).stream() : Stream.empty();
     String lines = Stream.concat(sources, others).map(line -> System.lineSeparator() + line + ".").collect(Collectors.joining());
     return new ParameterException(error.getCommandLine(), message + lines, error);
   }
@@ -74,11 +73,6 @@ public final class Configuration implements IParameterPreprocessor {
     List<String> names = Stream.concat(hasFile ? Stream.of("AGWP_CONFIG") : Stream.empty(),
         applied(command).stream().filter(Setting::isFromVariable).map(Setting::source)).sorted().toList();
     return names.isEmpty() ? Optional.empty() : Optional.of("Variables in effect: " + String.join(", ", names));
-  }
-
-  /** Returns the warnings about the command's variables and file. Serve logs them once its log has the configured format. */
-  static List<String> warnings(CommandSpec command) {
-    return command.preprocessor() instanceof Configuration configuration ? configuration.warnings : List.of();
   }
 
   /** Returns the settings that the command received from variables and the file. */
@@ -93,14 +87,11 @@ public final class Configuration implements IParameterPreprocessor {
     if (command.options().stream().anyMatch(option -> (option.usageHelp() || option.versionHelp()) && isSpecified(option, arguments))) {
       return false;
     }
-    warnings.clear();
     try {
       applied = settings(command, arguments);
+      rejectMisspeltVariables(command, arguments);
     } catch (InvalidInputException invalid) {
       throw new ParameterException(command.commandLine(), invalid.getMessage(), invalid);
-    }
-    if (!isServe(command)) {
-      warnings.forEach(warning -> command.commandLine().getErr().println("Warning: " + warning + "."));
     }
     List<String> added = new ArrayList<>(applied.stream().flatMap(setting -> setting.arguments().stream()).toList());
     // The top of the stack is its last element.
@@ -110,7 +101,7 @@ public final class Configuration implements IParameterPreprocessor {
   }
 
   private List<Setting> settings(CommandSpec command, List<String> arguments) {
-    EnvironmentSettings variables = new EnvironmentSettings(System.getenv(), warnings::add);
+    EnvironmentSettings variables = new EnvironmentSettings(System.getenv());
     Optional<String> path = path(arguments).or(() -> variables.find(command.findOption(CONFIG)).map(setting -> setting.values().get(0)));
     isFileFromVariable = path.isPresent() && path(arguments).isEmpty();
     Optional<ConfigurationFile> file = path.map(present -> read(command, present));
@@ -124,9 +115,23 @@ public final class Configuration implements IParameterPreprocessor {
     return settings;
   }
 
+  private void rejectMisspeltVariables(CommandSpec command, List<String> arguments) {
+    // Next to a URL on the command line or in a variable, AGWP_DB_PASSWORD and the like are the parts from which a script built the URL.
+    boolean hasUrl = isSpecified(command.findOption(DB), arguments)
+        || applied.stream().anyMatch(setting -> setting.option().longestName().equals(DB) && setting.isFromVariable());
+    List<OptionSpec> read = isServe(command) ? command.options() : List.of(command.findOption(DB), command.findOption(CONFIG));
+    MisspeltVariables.reject(System.getenv(),
+        () -> Stream.concat(Setting.options(serveSpec(command)).stream(), Stream.of(command.findOption(CONFIG))).toList(),
+        option -> !(hasUrl && option.longestName().equals(DB)) && read.stream().anyMatch(own -> own.longestName().equals(option.longestName())));
+  }
+
+  private CommandSpec serveSpec(CommandSpec command) {
+    return isServe(command) ? command : serve.get();
+  }
+
   private ConfigurationFile read(CommandSpec command, String path) {
     try {
-      return new ConfigurationFile(Path.of(path), Setting.options(isServe(command) ? command : serve.get()), warnings::add);
+      return new ConfigurationFile(Path.of(path), Setting.options(serveSpec(command)));
     } catch (InvalidInputException invalid) {
       throw isFileFromVariable ? new InvalidInputException(invalid.getMessage() + " (--config is set by AGWP_CONFIG)") : invalid;
     }

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -19,13 +18,11 @@ final class ConfigurationFile {
 
   private final YamlDocument document;
   private final List<OptionSpec> options;
-  private final Consumer<String> warnings;
 
   /** @throws InvalidInputException with the file and line of the first syntax error or unknown key */
-  ConfigurationFile(Path file, List<OptionSpec> options, Consumer<String> warnings) {
+  ConfigurationFile(Path file, List<OptionSpec> options) {
     this.document = YamlDocument.read(file, "configuration file");
     this.options = options;
-    this.warnings = warnings;
     if (!document.root().isNull()) {
       checkKeys(JsonPointer.empty(), Stream.concat(options.stream().flatMap(ConfigurationFile::keys), Stream.of(ISSUERS)).toList());
     }
@@ -39,8 +36,11 @@ final class ConfigurationFile {
   Optional<Setting> find(OptionSpec option) {
     Optional<Setting> direct = setting(JsonPointer.empty(), option);
     JsonPointer ofFile = JsonPointer.empty().appendProperty(Setting.key(option) + FILE_SUFFIX);
-    if (!Setting.isSecret(option) || !isSet(ofFile)) {
+    if (!Setting.isSecret(option) || document.root().at(ofFile).isMissingNode()) {
       return direct;
+    }
+    if (document.root().at(ofFile).isNull()) {
+      throw emptyValue(ofFile);
     }
     if (direct.isPresent()) {
       throw error(ofFile, "specify either " + Setting.key(option) + " or " + Setting.key(option) + FILE_SUFFIX);
@@ -82,7 +82,7 @@ final class ConfigurationFile {
   private Optional<Setting> setting(JsonPointer mapping, OptionSpec option) {
     JsonPointer pointer = mapping.appendProperty(Setting.key(option));
     JsonNode value = document.root().at(pointer);
-    if (value.isMissingNode() || (!Setting.isOfIssuer(option) && !Setting.restrictsAccess(option) && !isSet(pointer))) {
+    if (value.isMissingNode()) {
       return Optional.empty();
     }
     List<JsonNode> items = value.isNull() || (value.isArray() && option.isMultiValue()) ? value.valueStream().toList() : List.of(value);
@@ -93,9 +93,9 @@ final class ConfigurationFile {
     if (option.auxiliaryTypes()[0] == String.class && items.stream().anyMatch(JsonNode::isNumber)) {
       throw error(pointer, Setting.key(option) + " must be a string; put the number in quotes");
     }
-    // Passing no argument would select the default, and for jwt-principals that accepts everyone.
-    if (items.isEmpty() || (Setting.restrictsAccess(option) && items.stream().map(JsonNode::asText).allMatch(Setting::isEmpty))) {
-      throw error(pointer, Setting.key(option) + " must have a value; remove the key to use the default");
+    // A template with an unset value leaves an empty key, and the default may be an open server or no archive.
+    if (items.stream().map(JsonNode::asText).allMatch(Setting::isEmpty)) {
+      throw emptyValue(pointer);
     }
     return Optional.of(new Setting(option, items.stream().map(JsonNode::asText).toList(), document.location(pointer)));
   }
@@ -115,13 +115,8 @@ final class ConfigurationFile {
     return Setting.isSecret(option) ? Stream.of(key, key + FILE_SUFFIX) : Stream.of(key);
   }
 
-  /** Warns about an empty key, which a template with an unset value produces. */
-  private boolean isSet(JsonPointer pointer) {
-    JsonNode value = document.root().at(pointer);
-    if (value.isNull()) {
-      warnings.accept(document.location(pointer) + ": " + pointer.last().getMatchingProperty() + " is empty and is ignored");
-    }
-    return !value.isMissingNode() && !value.isNull();
+  private InvalidInputException emptyValue(JsonPointer pointer) {
+    return error(pointer, pointer.last().getMatchingProperty() + " must have a value; remove the key to use the default");
   }
 
   private InvalidInputException error(JsonPointer pointer, String message) {

@@ -2,6 +2,12 @@ package dev.agwp.server.cli;
 
 import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.DatabaseKind;
+import dev.agwp.server.storage.sqlite.SqliteUrl;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,9 +35,47 @@ public final class DatabaseOption {
     return url;
   }
 
-  /** @throws CannotOpenDatabase when there is none at the URL */
+  /** @throws CannotOpenDatabase if the database is unreachable, or is an SQLite file that does not exist */
   public Database open() {
-    return open(wiring::open);
+    return open(existing -> {
+      missingFile().ifPresent(file -> {
+        throw noDatabase(file, "");
+      });
+      return wiring.open(existing);
+    });
+  }
+
+  /**
+   * Like {@link #open}, but creates an SQLite file that the command line names or that has an absolute path. Any other path is shared with a server,
+   * and names another file in each working directory.
+   */
+  Database openOrCreate() {
+    return open(named -> {
+      Optional<Path> relative = missingFile().filter(file -> !file.isAbsolute());
+      if (relative.isPresent() && !isOnCommandLine()) {
+        throw noDatabase(relative.get(), ". To create a database for a new server, specify --db jdbc:sqlite:" + relative.get());
+      }
+      Database database = wiring.open(named);
+      relative.ifPresent(file -> command.commandLine().getErr().println("Created a new database at " + file.toAbsolutePath()));
+      return database;
+    });
+  }
+
+  private boolean isOnCommandLine() {
+    return !command.findOption("--db").originalStringValues().isEmpty() && setting().isEmpty();
+  }
+
+  private Optional<Path> missingFile() {
+    try {
+      return DatabaseKind.of(url) == DatabaseKind.SQLITE ? Optional.of(SqliteUrl.file(url)).filter(Files::notExists) : Optional.empty();
+    } catch (InvalidPathException reportedWhenOpened) {
+      return Optional.empty();
+    }
+  }
+
+  private static CannotOpenDatabase noDatabase(Path file, String alternative) {
+    return new CannotOpenDatabase("there is no database at " + file.toAbsolutePath()
+        + "; run the command in the server's working directory, or specify the server's database with --db" + alternative, null);
   }
 
   /** @throws CannotOpenDatabase as {@link #open} */
@@ -49,8 +93,12 @@ public final class DatabaseOption {
 
   /** If a variable or the configuration file sets the URL, names that source at the end of the message's first line. */
   String withSource(String message) {
-    return Configuration.applied(command).stream().filter(setting -> Setting.key(setting.option()).equals("db")).findFirst()
+    return setting()
         .map(setting -> message.replaceFirst("(?m)$", Matcher.quoteReplacement(" (--db is set by " + setting.source() + ")"))).orElse(message);
+  }
+
+  private Optional<Setting> setting() {
+    return Configuration.applied(command).stream().filter(setting -> Setting.key(setting.option()).equals("db")).findFirst();
   }
 
   /** What the database said, in one line. */

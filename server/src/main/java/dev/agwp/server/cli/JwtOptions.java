@@ -29,8 +29,8 @@ final class JwtOptions {
   private String jwks;
 
   @Option(names = "--jwt-principals", paramLabel = "PATTERN", split = ",",
-      description = "Principals to accept from the issuer, spelled as in the token, as patterns in which * matches any characters (default: *). Set "
-          + "this or --jwt-require-claim if anyone can get a token from the issuer. Set this if there are several issuers.")
+      description = "Principals to accept from the issuer, spelled as in the token, as patterns in which * matches any characters. Required "
+          + "unless --jwt-require-claim is set (default: *). Set this if there are several issuers.")
   private List<String> principals;
 
   @Option(names = "--jwt-require-claim", paramLabel = "NAME=PATTERN",
@@ -73,6 +73,10 @@ final class JwtOptions {
         each.requiredClaims();
       } catch (IllegalArgumentException malformed) {
         throw new ParameterException(command, "--jwt-require-claim " + malformed.getMessage());
+      }
+      if (each.principals == null && each.requiredClaims == null) {
+        throw new ParameterException(command, "--jwt-issuer " + each.issuer + " needs --jwt-principals or --jwt-require-claim; otherwise anyone who "
+            + "can get a token from the issuer is admitted. If that is intended, specify --jwt-principals '*'");
       }
     }
   }

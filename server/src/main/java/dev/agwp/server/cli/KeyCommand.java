@@ -9,6 +9,7 @@ import dev.agwp.server.storage.Database;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.ibatis.exceptions.PersistenceException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,7 +48,7 @@ public final class KeyCommand implements Runnable {
       @Option(names = "--public-key", required = true, paramLabel = "FILE",
           description = "Ed25519 or ECDSA P-256 public key as a PEM file (BEGIN PUBLIC KEY).") Path file) {
     VerificationKey key = TextFile.read(command, "--public-key", file, pem -> VerificationKey.ofPem(pem).requireSound());
-    return on(db, keys -> {
+    return on(db::openOrCreate, keys -> {
       keys.add(principal, key);
       say(key.id());
     });
@@ -56,7 +57,7 @@ public final class KeyCommand implements Runnable {
   @Command(name = "list", mixinStandardHelpOptions = true, sortOptions = false,
       description = "Lists keys with their ID, type, principal, registration time and revocation time.")
   int list(@Mixin DatabaseOption db) {
-    return on(db, keys -> {
+    return on(db::open, keys -> {
       for (KeyRow key : keys.list()) {
         say(key.keyId() + "  " + VerificationKey.ofDer(key.publicKey()).kind() + "  " + key.principal()
             + "  since " + Instant.ofEpochMilli(key.createdAt())
@@ -69,20 +70,20 @@ public final class KeyCommand implements Runnable {
       description = "Prints a public key as PEM, even if it is revoked. Use it with attestation verify --key or other tools. The key is only as "
           + "trustworthy as the database.")
   int show(@Mixin DatabaseOption db, @Parameters(paramLabel = "ID", description = "Key ID, as printed by key add and key list.") String id) {
-    return on(db, keys -> command.commandLine().getOut().print(keys.get(id).pem()));
+    return on(db::open, keys -> command.commandLine().getOut().print(keys.get(id).pem()));
   }
 
   @Command(name = "revoke", mixinStandardHelpOptions = true, sortOptions = false,
       description = "Revokes a key immediately and permanently on every server. Jobs that are already completed are not affected.")
   int revoke(@Mixin DatabaseOption db, @Parameters(paramLabel = "ID", description = "Key ID, as printed by key add and key list.") String id) {
-    return on(db, keys -> {
+    return on(db::open, keys -> {
       keys.revoke(id);
       say("Key " + id + " is revoked. New attestations signed with it are rejected.");
     });
   }
 
-  private int on(DatabaseOption db, Consumer<RegisteredKeys> work) {
-    try (Database database = db.open()) {
+  private int on(Supplier<Database> opener, Consumer<RegisteredKeys> work) {
+    try (Database database = opener.get()) {
       work.accept(new RegisteredKeys(database));
       return DONE;
     } catch (CannotOpenDatabase | ApiException | PersistenceException | IllegalArgumentException refused) {

@@ -93,7 +93,7 @@ public final class ServeCommand implements Callable<Integer> {
   private Path tlsCert;
 
   @Option(names = "--tls-key", paramLabel = "FILE",
-      description = "RSA or EC private key for --tls-cert, as unencrypted PKCS#8 PEM.")
+      description = "RSA (2048 bits or more) or EC private key for --tls-cert, as unencrypted PKCS#8 PEM.")
   private Path tlsKey;
 
   @Option(names = "--tls-client-ca", paramLabel = "FILE",
@@ -109,8 +109,8 @@ public final class ServeCommand implements Callable<Integer> {
   private LoadOptions load;
 
   @Option(names = "--allow-anonymous",
-      description = "Serve requests without credentials as the principal 'local' while you roll out tokens (default: reject them once a token or an "
-          + "issuer exists). /metrics counts these requests. Requires a loopback address.")
+      description = "Serve requests without credentials as the principal 'local', also through a proxy or under any host name (default: only local "
+          + "requests, and none once a token or an issuer exists). /metrics counts these requests. Requires a loopback address.")
   private boolean allowAnonymous;
 
   @ArgGroup(exclusive = false, multiplicity = "0..*")
@@ -122,8 +122,8 @@ public final class ServeCommand implements Callable<Integer> {
   private boolean behindProxy;
 
   @Option(names = "--allow-origin", paramLabel = "ORIGIN", split = ",", defaultValue = "${env:AGWP_ALLOW_ORIGIN:-}",
-      description = "Allow browser requests (CORS) from these origins, such as https://app.example. Authentication still applies, and pages from "
-          + "other origins cannot change anything. Default: the environment variable AGWP_ALLOW_ORIGIN, or else none.")
+      description = "Allow browser requests (CORS) from these origins, such as https://app.example. Authentication still applies, and requests "
+          + "from other origins are rejected. Default: the environment variable AGWP_ALLOW_ORIGIN, or else none.")
   private List<String> allowedOrigins = List.of();
 
   @Option(names = "--rate-limit", paramLabel = "NUMBER", defaultValue = "0",
@@ -230,7 +230,6 @@ public final class ServeCommand implements Callable<Integer> {
     AllowedOrigins origins = origins();
     useOneLog();
     telemetry.setUpLog();
-    Configuration.warnings(command).forEach(LoggerFactory.getLogger("agwp")::warn);
     URI otlpEndpoint = telemetry.otlpEndpoint(command.commandLine());
     warnOfUnusedDatabaseUrl();
     if (printConfig) {
@@ -331,6 +330,9 @@ public final class ServeCommand implements Callable<Integer> {
     if (stopWithPid != null && stopWithPid < 1) {
       throw new ParameterException(command.commandLine(), "--stop-with-pid must be a process ID, 1 or more, got " + stopWithPid);
     }
+    if (auditCheckpoints != null && auditCheckpoints.toString().isEmpty()) {
+      throw new ParameterException(command.commandLine(), "--audit-checkpoints must name a directory, got an empty value");
+    }
     if (auditCheckpoints != null && auditKey == null) {
       throw new ParameterException(command.commandLine(), "--audit-checkpoints needs --audit-key to sign the checkpoints");
     }
@@ -357,7 +359,7 @@ public final class ServeCommand implements Callable<Integer> {
     }
     if (allowAnonymous && isExposed()) {
       throw new ParameterException(command.commandLine(),
-          "--allow-anonymous requires a loopback address and no proxy: otherwise anyone could use the server");
+          "--allow-anonymous requires a loopback address and cannot be combined with --insecure-behind-proxy: otherwise anyone could use the server");
     }
     JwtOptions.check(command.commandLine(), issuers);
   }

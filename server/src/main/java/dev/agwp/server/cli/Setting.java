@@ -37,11 +37,6 @@ record Setting(OptionSpec option, List<String> values, String source) {
     return option.group() != null;
   }
 
-  /** Whether the option's default admits callers or permits requests that a value would exclude. */
-  static boolean restrictsAccess(OptionSpec option) {
-    return key(option).startsWith("tls-client-") || (isOfIssuer(option) && !key(option).equals("jwt-scopes"));
-  }
-
   /** Also true for what remains of a template such as "$A,$B" if its values are unset. */
   static boolean isEmpty(String value) {
     return value.matches("[\\s,]*");

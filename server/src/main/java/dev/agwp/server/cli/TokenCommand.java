@@ -53,8 +53,12 @@ public final class TokenCommand implements Runnable {
       return command;
     }
 
+    Database open(DatabaseOption option) {
+      return option.open();
+    }
+
     int onTokens(ToIntFunction<Tokens> work) {
-      try (Database database = db.open()) {
+      try (Database database = open(db)) {
         return work.applyAsInt(new Tokens(database));
       } catch (CannotOpenDatabase | ApiException refused) {
         return failed(refused.getMessage());
@@ -98,6 +102,11 @@ public final class TokenCommand implements Runnable {
     @Option(names = "--expires", paramLabel = "DURATION", converter = DurationOption.class,
         description = "Lifetime of the token, such as 90d, 12h, 30m or 45s, at most 3650d (default: never expires).")
     private Duration lifetime;
+
+    @Override
+    Database open(DatabaseOption option) {
+      return option.openOrCreate();
+    }
 
     @Override
     public Integer call() {

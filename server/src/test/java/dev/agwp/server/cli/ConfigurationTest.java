@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ConfigurationTest {
   private static final String TWO_ISSUERS = """
       jwt-issuers:
-        - {jwt-scopes: [read, operate], jwt-issuer: first, jwt-audience: a, jwt-jwks: first.json, jwt-lifetime-max: 90m}
+        - {jwt-scopes: [read, operate], jwt-issuer: first, jwt-audience: a, jwt-jwks: first.json, jwt-lifetime-max: 90m, jwt-require-claim: a=b}
         - {jwt-principals: ['ci-*', deploy], jwt-jwks: second.json, jwt-audience: '007', jwt-issuer: second, jwt-scopes: work}
       """;
 
@@ -40,7 +40,6 @@ final class ConfigurationTest {
         retain-dead: 48h
         webhook-host: [ci.example, '*.ci.example']
         archive: 'a ${sys:user.name} $$'
-        drain:
         """, "--log-level", "warn");
 
     assertThat(printed.out().replace(folder + "/", "").lines()).contains("port: 9000  # agwp.yaml:1", "require-fencing: true  # agwp.yaml:2",
@@ -74,14 +73,16 @@ final class ConfigurationTest {
 
   @Test
   void issuers_of_different_sources_are_not_merged() throws IOException {
-    Ran printed = print(TWO_ISSUERS, "--jwt-issuer=third", "--jwt-audience=a", "--jwt-jwks=third.json", "--jwt-principals", "*");
+    Ran printed = print(TWO_ISSUERS, "--jwt-issuer=third", "--jwt-audience=a", "--jwt-jwks=third.json", "--jwt-principals", "*",
+        "--jwt-require-claim=c=d");
 
     assertThat(printed.out()).contains("jwt-issuer: third").doesNotContain("first", "second", "jwt-scopes");
   }
 
   @Test
   void restriction_of_an_overridden_source_is_not_dropped_silently() throws IOException {
-    Ran rejected = here("serve", "--print-config", "--config=" + write(TWO_ISSUERS), "--jwt-issuer=second", "--jwt-audience=a", "--jwt-jwks=a.json");
+    Ran rejected = here("serve", "--print-config", "--config=" + write(TWO_ISSUERS), "--jwt-issuer=second", "--jwt-audience=a", "--jwt-jwks=a.json",
+        "--jwt-require-claim=c=d");
 
     assertThat(rejected.status()).isEqualTo(2);
     assertThat(rejected.err()).contains("agwp.yaml:3 sets --jwt-principals, which would not apply");
@@ -124,6 +125,11 @@ final class ConfigurationTest {
       jwt-issuers: [{jwt-isuer: a}]     | unknown key jwt-isuer; did you mean jwt-issuer?
       jwt-issuers: [{jwt-scopes: read}] | agwp.yaml:1: the issuer has no jwt-issuer
       jwt-issuers: {jwt-issuer: a}      | jwt-issuers must be a list of mappings
+      db:                               | agwp.yaml:1: db must have a value
+      db-file:                          | agwp.yaml:1: db-file must have a value
+      archive:                          | agwp.yaml:1: archive must have a value
+      require-fencing:                  | require-fencing must have a value
+      audit-checkpoints: ""             | audit-checkpoints must have a value
       jwt-principals: []                | jwt-principals must have a value
       jwt-require-claim:                | jwt-require-claim must have a value
       tls-client-scopes:                | tls-client-scopes must have a value
@@ -150,6 +156,11 @@ final class ConfigurationTest {
   }
 
   @Test
+  void empty_checkpoint_directory_on_the_command_line_is_rejected() {
+    assertThat(here("serve", "--print-config", "--audit-checkpoints=").err()).contains("--audit-checkpoints must name a directory");
+  }
+
+  @Test
   void missing_file_is_an_error_except_for_help() {
     String missing = folder.resolve("missing.yaml").toString();
 
@@ -161,9 +172,9 @@ final class ConfigurationTest {
   @CiTier
   void options_override_variables_which_override_the_file() throws IOException {
     write("{port: 1, rate-limit: 1, connections-max: 1, drain: 1s, health-port: 1, jwt-issuer: first, jwt-audience: a, jwt-jwks: a.json}");
-    Map<String, String> environment = Map.of("AGWP_CONFIG", "agwp.yaml", "AGWP_PORT", "2", "AGWP_RATE_LIMIT", "2", "AGWP_DRAIN", "",
+    Map<String, String> environment = Map.of("AGWP_CONFIG", "agwp.yaml", "AGWP_PORT", "2", "AGWP_RATE_LIMIT", "2",
         "AGWP_HEALTH_PORT", "tcp://127.0.0.1:8080", "AGWP_VERSION", "latest", "AGWP_JWT_ISSUER", "second", "AGWP_JWT_AUDIENCE", "b",
-        "AGWP_JWT_JWKS", "b.json", "AGWP_JWT_SCOPES", "read,work\nenqueue\n");
+        "AGWP_JWT_JWKS", "b.json", "AGWP_JWT_PRINCIPALS", "ci", "AGWP_JWT_SCOPES", "read,work\nenqueue\n");
 
     Finished printed = Command.run(command(environment, "serve", "--port", "3", "--print-config"));
 

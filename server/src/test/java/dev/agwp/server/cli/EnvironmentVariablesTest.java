@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Empty values, spellings and references in the {@code AGWP_*} variables, and the messages that name a variable. */
 @CiTier
@@ -27,8 +28,9 @@ final class EnvironmentVariablesTest {
 
   @ParameterizedTest
   @CsvSource({"AGWP_JWT_PRINCIPALS, ''", "AGWP_JWT_PRINCIPALS, ' '", "AGWP_JWT_PRINCIPALS, ','", "AGWP_JWT_REQUIRE_CLAIM, ''",
-      "AGWP_JWT_QUEUES_CLAIM, ''", "AGWP_JWT_LIFETIME_MAX, ''", "AGWP_JWT_JWKS, ''", "AGWP_TLS_CLIENT_CA, ''", "AGWP_TLS_CLIENT_SCOPES, ''"})
-  void empty_variable_that_restricts_access_is_rejected(String name, String value) {
+      "AGWP_JWT_QUEUES_CLAIM, ''", "AGWP_JWT_LIFETIME_MAX, ''", "AGWP_JWT_JWKS, ''", "AGWP_TLS_CLIENT_CA, ''", "AGWP_TLS_CLIENT_SCOPES, ''",
+      "AGWP_DB, ''", "AGWP_DB_FILE, ''", "AGWP_CONFIG, ''", "AGWP_ARCHIVE, ' '"})
+  void empty_variable_is_rejected(String name, String value) {
     Finished rejected = print(Map.of("AGWP_JWT_ISSUER", "https://sso.example", "AGWP_JWT_AUDIENCE", "agwp", name, value));
 
     assertThat(rejected.status()).isEqualTo(2);
@@ -37,18 +39,36 @@ final class EnvironmentVariablesTest {
 
   @Test
   void command_line_overrides_an_empty_restriction() {
-    Finished printed = run(Map.of("AGWP_JWT_PRINCIPALS", "", "AGWP_JWT_SCOPES", ""), "serve", "--print-config", "--jwt-issuer=https://sso.example",
+    Finished printed = run(Map.of("AGWP_JWT_PRINCIPALS", ""), "serve", "--print-config", "--jwt-issuer=https://sso.example",
         "--jwt-audience=agwp", "--jwt-principals=ci");
 
     assertThat(printed.orThrow()).contains("jwt-principals: [ci]");
   }
 
-  @Test
-  void other_empty_settings_are_ignored_with_a_warning() throws IOException {
-    Files.writeString(directory.resolve("agwp.yaml"), "port: 1\nrequire-fencing:\n");
+  @ParameterizedTest
+  @ValueSource(strings = {"serve --print-config", "token create --principal=ci --scope=read"})
+  void misspelt_database_variable_stops_the_command(String command) {
+    Finished rejected = run(Map.of("AGWP_DB_URL", "jdbc:sqlite:tulip.db"), command.split(" ", -1));
 
-    assertThat(print(Map.of("AGWP_CONFIG", "agwp.yaml", "AGWP_RATE_LIMIT", "")).orThrow()).contains("require-fencing: false  # default",
-        "agwp.yaml:2: require-fencing is empty and is ignored", "AGWP_RATE_LIMIT is empty and is ignored");
+    assertThat(rejected.status()).isEqualTo(2);
+    assertThat(rejected.output()).contains("AGWP_DB_URL is not a setting; did you mean AGWP_DB?").doesNotContain("tulip");
+    assertThat(directory).isDirectoryNotContaining("glob:**.db");
+  }
+
+  @Test
+  void parts_of_a_database_url_are_accepted_if_the_database_is_set() {
+    Map<String, String> part = Map.of("AGWP_DB_NAME", "prod");
+
+    assertThat(run(part, "serve", "--print-config", "--db=jdbc:sqlite:prod.db").status()).isZero();
+    assertThat(print(Map.of("AGWP_DB_NAME", "prod", "AGWP_DB", "jdbc:sqlite:prod.db")).status()).isZero();
+    assertThat(print(Map.of("AGWP_DB_POOL", "5", "AGWP_DB", "jdbc:sqlite:prod.db")).output()).contains("did you mean AGWP_DB_POOL_SIZE?");
+  }
+
+  @Test
+  void maintenance_command_checks_only_the_variables_that_it_reads() {
+    createToken("jdbc:sqlite:agwp.db", "ci");
+
+    assertThat(run(Map.of("AGWP_DB_POOL_SIZE", "5", "AGWP_REQUIRE_FENCE", "true", "AGWP_ARCHIVE", ""), "token", "list").orThrow()).contains(" ci ");
   }
 
   @Test

@@ -33,7 +33,8 @@ final class JwtOptionsTest {
   @Test
   void keys_and_required_claims_belong_to_their_own_issuer() {
     List<JwtIssuer> issuers = parse("--jwt-issuer https://a.example --jwt-audience x --jwt-require-claim a=1,2 --jwt-require-claim b=2 "
-        + "--jwt-issuer b --jwt-audience x --jwt-jwks keys.json --jwt-issuer https://c.example --jwt-require-claim c=3 --jwt-audience x");
+        + "--jwt-issuer b --jwt-audience x --jwt-jwks keys.json --jwt-principals ci "
+        + "--jwt-issuer https://c.example --jwt-require-claim c=3 --jwt-audience x");
 
     assertThat(issuers).extracting(JwtIssuer::issuer, JwtIssuer::jwks, JwtIssuer::requiredClaims).usingRecursiveFieldByFieldElementComparator()
         .containsExactly(
@@ -44,13 +45,16 @@ final class JwtOptionsTest {
 
   @Test
   void options_of_an_issuer_can_start_with_its_keys() {
-    assertThat(parse("--jwt-jwks a.json --jwt-issuer a --jwt-audience x --jwt-jwks b.json --jwt-issuer b --jwt-audience x"))
+    assertThat(parse("--jwt-jwks a.json --jwt-issuer a --jwt-audience x --jwt-principals * "
+        + "--jwt-jwks b.json --jwt-issuer b --jwt-audience x --jwt-principals *"))
         .extracting(JwtIssuer::issuer, JwtIssuer::jwks).containsExactly(tuple("a", "a.json"), tuple("b", "b.json"));
   }
 
   @ParameterizedTest
   @CsvSource({
       "--jwt-issuer http://a.example, must be an https URL for OIDC discovery",
+      "--jwt-issuer https://a.example, --jwt-issuer https://a.example needs --jwt-principals or --jwt-require-claim",
+      "--jwt-issuer https://a.example --jwt-audience x --jwt-principals ci --jwt-issuer https://b.example, https://b.example needs --jwt-principals",
       "--jwt-issuer kubernetes/serviceaccount, otherwise set --jwt-jwks",
       "--jwt-issuer https://a.example --jwt-require-claim ref, --jwt-require-claim must be NAME=PATTERN",
       "--jwt-issuer https://a.example --jwt-require-claim =main, --jwt-require-claim must be NAME=PATTERN"})

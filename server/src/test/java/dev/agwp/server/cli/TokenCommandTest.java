@@ -105,6 +105,7 @@ final class TokenCommandTest {
     refused("such as 90d", "--principal", "a", "--scope", "work", "--expires", "0d");
     refused("at most 3650d", "--principal", "a", "--scope", "work", "--expires", "3651d");
     assertThat(folder).isEmptyDirectory();
+    assertThat(here("token", "create", "--db", database(), "--principal", "a", "--scope", "work").status()).isZero();
     Ran unknown = here("token", "revoke", "--db", database(), "0123456789abcdef");
     assertThat(unknown.status()).isEqualTo(1);
     assertThat(unknown.output()).contains("No token has the ID 0123456789abcdef");
@@ -125,7 +126,7 @@ final class TokenCommandTest {
     String jwt = "eyJhbGciOiJub25lIn0.eyJzdWIiOiJhZG1pbiJ9.c2lnbmF0dXJl";
     Path jwks = Files.writeString(folder.resolve("jwks.json"), "{\"keys\": []}");
     try (Running server = agwp.start("serve", "--port", "0", "--log-level", "debug", "--jwt-issuer", "https://issuer.example",
-        "--jwt-audience", "agwp", "--jwt-jwks", jwks.toString())) {
+        "--jwt-audience", "agwp", "--jwt-jwks", jwks.toString(), "--jwt-principals", "*")) {
       assertThat(enqueue(server, token, "q").statusCode()).isEqualTo(201);
       assertThat(enqueue(server, wrong, "q").statusCode()).isEqualTo(401);
       assertThat(enqueue(server, jwt, "q").statusCode()).isEqualTo(401);
@@ -163,18 +164,18 @@ final class TokenCommandTest {
     Ran plain = here("serve", "--jwt-issuer", "a", "--jwt-audience", "b", "--jwt-jwks", "http://keys.example/jwks");
     assertThat(plain.status()).isEqualTo(2);
     assertThat(plain.err()).contains("must be an https URL");
-    Ran missing = here("serve", "--db", database(), "--port", "0", "--jwt-issuer", "a", "--jwt-audience", "b", "--jwt-jwks", "missing.json");
+    Ran missing = here("serve", "--db", database(), "--port", "0", "--jwt-issuer", "a", "--jwt-audience", "b", "--jwt-jwks", "missing.json",
+        "--jwt-principals", "*");
     assertThat(missing.status()).isEqualTo(1);
     assertThat(missing.output()).contains("Could not start: --jwt-jwks missing.json").doesNotContain("\tat ");
     Path jwks = Files.writeString(folder.resolve("jwks.json"), "{\"keys\": []}");
-    String[] twice = {"serve", "--port", "0", "--jwt-issuer", "a", "--jwt-audience", "b", "--jwt-jwks", jwks.toString(),
+    String[] twice = {"serve", "--port", "0", "--jwt-issuer", "a", "--jwt-audience", "b", "--jwt-jwks", jwks.toString(), "--jwt-principals=w",
         "--jwt-issuer", "c", "--jwt-audience", "d", "--jwt-jwks", jwks.toString(), "--jwt-scopes", "work,read", "--jwt-lifetime-max", "1h",
         "--jwt-principals", "x*", "--jwt-principals", "y*,z", "--db", database()};
     try (Running server = agwp.start(twice)) {
       assertThat(enqueue(server, null, "q").statusCode()).isEqualTo(401);
     }
-    twice[9] = "--jwt-issuer";
-    twice[10] = "a";
+    twice[11] = "a";
     assertThat(here(twice).output()).contains("--jwt-issuer a is specified twice");
     assertThat(here("serve", "--rate-limit", "-1").err()).contains("--rate-limit must be 0..100000, got -1");
   }
