@@ -801,7 +801,8 @@ paths:
       summary: Cancel a job
       description: |
         Immediately marks a queued or claimed job `cancelled`. The holder's next call is rejected as a lost claim. The call is idempotent:
-        cancelling a cancelled job returns the job unchanged.
+        cancelling a cancelled job returns the job unchanged. A claimed job keeps its `concurrency_key` until its worker stops or its lease
+        expires, unless the queue's `keep_key_after_cancel` is false.
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing.
         permission_denied: The credential lacks the `operate` scope.
@@ -4229,8 +4230,10 @@ components:
           format: int32
           minimum: 1
           maximum: 86400
-          description: The new lease duration in seconds from now, 1 to 86400. Defaults to 60.
-          x-server-default: 60
+          description: |
+            The new lease duration in seconds from now, 1 to 86400. If omitted, the lease keeps the duration that the claim or a later
+            heartbeat last specified.
+          x-server-default: the last specified duration
           x-protobuf-data-type: uint32
           x-protobuf-index: 2
         progress:
@@ -6343,8 +6346,8 @@ components:
         keep_key_after_cancel:
           type: boolean
           description: |
-            True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Absent
-            if false.
+            True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Treat
+            an absent value as false.
           x-protobuf-index: 24
           x-since: 1.9.0
         fair:
@@ -6875,7 +6878,7 @@ components:
           description: |
             If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that
             the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob,
-            although the call is rejected. False for a new queue. Unchanged if omitted.
+            although the call is rejected. True for a new queue. Unchanged if omitted.
           x-protobuf-index: 19
           x-since: 1.9.0
         fair:
@@ -8062,8 +8065,10 @@ components:
           format: int32
           minimum: 1
           maximum: 86400
-          description: Seconds until the lease expires, from when this call is applied, 1 to 86400. Defaults to 60.
-          x-server-default: 60
+          description: |
+            Seconds until the lease expires, from when this call is applied, 1 to 86400. If omitted, the lease keeps the duration that
+            acquireLease or a later renewal last specified.
+          x-server-default: the last specified duration
           x-protobuf-data-type: uint32
           x-protobuf-index: 3
           x-since: 1.5.0

@@ -1,6 +1,5 @@
 package dev.agwp.server.job;
 
-import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.Heartbeat;
 import dev.agwp.server.job.store.HolderCall;
 import dev.agwp.server.message.HeartbeatJobRequest;
@@ -30,7 +29,7 @@ public final class HeartbeatJob {
 
   private Heartbeat heartbeat(RequestContext context, String jobId, HeartbeatJobRequest request) {
     HolderCall call = executor.newCall(context, request.getWorker(), jobId, request.getFencingToken());
-    int leaseSeconds = request.getLeaseSeconds() == null ? Claiming.LEASE_SECONDS_DEFAULT : request.getLeaseSeconds();
-    return new Heartbeat(call, leaseSeconds, request.getProgress(), request.getStatusMessage(), !Boolean.TRUE.equals(request.getOmitPayload()));
+    return new Heartbeat(call, request.getLeaseSeconds(), request.getProgress(), request.getStatusMessage(),
+        !Boolean.TRUE.equals(request.getOmitPayload()));
   }
 }

@@ -41,6 +41,11 @@ public interface LeaseMapper {
 
   int storePaths(@Param("repo") String repo, @Param("fencingToken") long fencingToken, @Param("rows") List<PathRow> paths);
 
+  void storeTtl(@Param("leaseId") String leaseId, @Param("ttlSeconds") int ttlSeconds);
+
+  /** Returns the length that was last specified for a lease, or null if none is stored. */
+  Integer findTtl(@Param("leaseId") String leaseId);
+
   LeaseRow renew(@Param("call") LeaseCall call, @Param("ttlSeconds") int ttlSeconds);
 
   LeaseRow release(@Param("call") LeaseCall call);

@@ -1,5 +1,7 @@
 package dev.agwp.server.lease;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.message.Lease;
 import dev.agwp.server.message.RenewLeaseRequest;
@@ -16,11 +18,15 @@ final class RenewLease {
 
   Lease run(RequestContext context, String leaseId, RenewLeaseRequest request) {
     LeaseCall call = LeaseCall.of(context.caller(), leaseId, request.getHolder(), request.getFencingToken());
-    int ttlSeconds = request.getTtlSeconds() == null ? AcquireLease.TTL_SECONDS_DEFAULT : request.getTtlSeconds();
     return database.inTransaction(context.deadline(), tx -> {
+      Integer specified = request.getTtlSeconds();
+      int ttlSeconds = specified != null ? specified : requireNonNullElse(LeaseMapper.of(tx).findTtl(leaseId), AcquireLease.TTL_SECONDS_DEFAULT);
       LeaseRow renewed = LeaseMapper.of(tx).renew(call, ttlSeconds);
       if (renewed == null) {
         throw LostLease.explain(tx, call, LeaseMapper.of(tx).find(call.leaseId()));
+      }
+      if (specified != null) {
+        LeaseMapper.of(tx).storeTtl(leaseId, specified);
       }
       AuditLog.add(tx, LeaseEvents.renewed(renewed, ttlSeconds, call.requestId()));
       return renewed.toMessage();

@@ -54,7 +54,7 @@ public record QueueRow(
         .maxAttempts(maxAttempts)
         .deadLetterQueue(deadLetterQueue)
         .timeoutSeconds(timeoutSeconds)
-        .keepKeyAfterCancel(keepKeyAfterCancel ? Boolean.TRUE : null)
+        .keepKeyAfterCancel(keepKeyAfterCancel)
         .fair(keyRatePeriodSeconds == null ? null : Boolean.TRUE)
         .rateLimitPerKey(keyRateLimit)
         .rateLimitPerKeyPeriodSeconds(keyRateLimit == null ? null : keyRatePeriodSeconds);

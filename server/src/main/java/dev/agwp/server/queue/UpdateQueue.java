@@ -133,7 +133,7 @@ public final class UpdateQueue {
         + said("max_attempts", queue.getMaxAttempts())
         + said("dead_letter_queue", queue.getDeadLetterQueue())
         + said("timeout_seconds", queue.getTimeoutSeconds())
-        + said("keep_key_after_cancel", queue.getKeepKeyAfterCancel())
+        + (queue.getKeepKeyAfterCancel() ? "" : " keep_key_after_cancel=false")
         + said("fair", queue.getFair())
         + said("rate_limit_per_key", queue.getRateLimitPerKey())
         + said("rate_limit_per_key_period_seconds", queue.getRateLimitPerKeyPeriodSeconds());

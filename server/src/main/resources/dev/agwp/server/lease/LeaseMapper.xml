@@ -242,6 +242,16 @@
     returning <include refid="columns"/>
   </select>
 
+  <insert id="storeTtl">
+    insert into lease_ttl (lease_id, ttl_seconds)
+    values (#{leaseId}, #{ttlSeconds})
+        on conflict (lease_id) do update set ttl_seconds = excluded.ttl_seconds
+  </insert>
+
+  <select id="findTtl" resultType="java.lang.Integer">
+    select ttl_seconds from lease_ttl where lease_id = #{leaseId}
+  </select>
+
   <!-- lease_path_held refuses a path that another lease holds: what was looked for before is kept here once more. -->
   <insert id="storePaths">
     insert into lease_path (repo, path, fencing_token, held)

@@ -8,7 +8,7 @@
     concurrency_limit, concurrency_limit_per_key, rate_limit, rate_limit_period_seconds,
     retry_delay, retry_delay_max, non_retryable_reasons, max_attempts, dead_letter_queue, retry_jitter_percent,
     (select timeout_seconds from queue_option where queue = name) as timeout_seconds,
-    coalesce((select keep_key_after_cancel from queue_option where queue = name), false) as keep_key_after_cancel,
+    coalesce((select keep_key_after_cancel from queue_option where queue = name), true) as keep_key_after_cancel,
     (select key_rate_limit from queue_fairness where queue = name) as key_rate_limit,
     (select key_rate_period_seconds from queue_fairness where queue = name) as key_rate_period_seconds
   </sql>
@@ -47,7 +47,7 @@
 
   <insert id="changeOptions">
     insert into queue_option (queue, timeout_seconds, keep_key_after_cancel)
-    values (#{name}, nullif(#{to.timeoutSeconds,jdbcType=INTEGER}, 0), coalesce(#{to.keepKeyAfterCancel,jdbcType=BOOLEAN}, false))
+    values (#{name}, nullif(#{to.timeoutSeconds,jdbcType=INTEGER}, 0), coalesce(#{to.keepKeyAfterCancel,jdbcType=BOOLEAN}, true))
         on conflict (queue) do update
        set timeout_seconds = nullif(coalesce(#{to.timeoutSeconds,jdbcType=INTEGER}, queue_option.timeout_seconds), 0),
            keep_key_after_cancel = coalesce(#{to.keepKeyAfterCancel,jdbcType=BOOLEAN}, queue_option.keep_key_after_cancel)

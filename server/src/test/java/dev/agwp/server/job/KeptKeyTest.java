@@ -6,13 +6,16 @@ import static org.awaitility.Awaitility.await;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import org.flywaydb.core.Flyway;
 
 final class KeptKeyTest {
   private static final String KEY = "\"concurrency_key\": \"production\"";
 
   @EveryDatabase
-  void cancelled_job_frees_its_key_immediately_by_default(TestDatabase database) {
+  void cancelled_job_frees_its_key_immediately_if_its_queue_opts_out(TestDatabase database) {
     Api api = database.serve();
+    api.patch("/v1/queues/q", "{\"keep_key_after_cancel\": false}").ok();
+    assertThat(api.patch("/v1/queues/q", "{\"timeout_seconds\": 600}").ok().path("keep_key_after_cancel").asText()).isEqualTo("false");
     api.cancel(api.aClaimedJob("w", KEY)).ok();
 
     api.aQueuedJob(KEY);
@@ -22,7 +25,7 @@ final class KeptKeyTest {
 
   @EveryDatabase
   void key_is_kept_until_the_holder_reports_that_it_has_stopped(TestDatabase database) {
-    Api api = keepingKeys(database);
+    Api api = database.serve();
     String cancelled = api.aClaimedJob("w", KEY);
     String next = api.aQueuedJob(KEY);
     api.cancel(cancelled).ok();
@@ -39,7 +42,7 @@ final class KeptKeyTest {
 
   @EveryDatabase
   void key_of_a_bulk_cancellation_is_kept_until_the_lease_expires(TestDatabase database) {
-    Api api = keepingKeys(database);
+    Api api = database.serve();
     String cancelled = api.aClaimedJob("w", KEY);
     String leaseEnd = database.rows("select lease_expires_at from job").get(0);
     api.post("/v1/job-changes", "{\"change\": \"cancel\", \"queue\": \"q\"}").ok();
@@ -57,7 +60,7 @@ final class KeptKeyTest {
 
   @EveryDatabase
   void rejected_batch_frees_the_keys_of_its_jobs(TestDatabase database) {
-    Api api = keepingKeys(database);
+    Api api = database.serve();
     String first = api.aClaimedJob("w", KEY);
     String second = api.aClaimedJob("w", "\"concurrency_key\": \"staging\"");
     api.cancel(first).ok();
@@ -70,9 +73,27 @@ final class KeptKeyTest {
     assertThat(database.number("select count(*) from kept_key")).isZero();
   }
 
-  private static Api keepingKeys(TestDatabase database) {
+  @EveryDatabase
+  void upgrade_keeps_keys_unless_the_queue_opted_out(TestDatabase migrated) {
+    try (TestDatabase database = migrated.isPostgresql() ? TestDatabase.emptyPostgresql() : TestDatabase.emptySqlite()) {
+      Flyway.configure().dataSource(database.url(), null, null)
+          .locations("classpath:dev/agwp/server/storage/migrations/" + (database.isPostgresql() ? "postgresql" : "sqlite"))
+          .sqlMigrationPrefix("").sqlMigrationSeparator("_").table("schema_history").target("0049").load().migrate();
+      database.change("insert into queue (name, created_at) values ('opted-out', 1), ('plain', 1), ('timeout', 1)");
+      database.change("insert into queue_option values ('opted-out', null, false), ('timeout', 600, false)");
+
+      assertThat(database.serve().get("/v1/queues").ok().findValuesAsText("keep_key_after_cancel")).containsExactly("false", "true", "true");
+    }
+  }
+
+  @EveryDatabase
+  void setting_a_timeout_does_not_turn_the_default_off(TestDatabase database) {
     Api api = database.serve();
-    assertThat(api.patch("/v1/queues/q", "{\"keep_key_after_cancel\": true}").ok().get("keep_key_after_cancel").asBoolean()).isTrue();
-    return api;
+    assertThat(api.patch("/v1/queues/q", "{\"timeout_seconds\": 600}").ok().path("keep_key_after_cancel").asBoolean()).isTrue();
+    api.cancel(api.aClaimedJob("w", KEY)).ok();
+
+    api.aQueuedJob(KEY);
+
+    assertThat(api.claim("other")).isEmpty();
   }
 }

@@ -144,6 +144,7 @@ final class LimitsTest {
     await().until(() -> api.get("/metrics").text().contains("agwp_claims_waiting 1"));
 
     api.cancel(first).ok();
+    api.call("release", first, "w1").refused(404, "not_found");
 
     assertThat(ids(waits.join().ok().get("jobs"))).containsExactly(second);
   }

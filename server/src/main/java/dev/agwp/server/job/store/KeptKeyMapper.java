@@ -4,7 +4,7 @@ import dev.agwp.server.storage.Transaction;
 import jakarta.annotation.Nullable;
 import org.apache.ibatis.annotations.Param;
 
-/** The concurrency keys of cancelled claims, on queues with {@code keep_key_after_cancel}. Claims count these keys as in use. */
+/** The concurrency keys of cancelled claims, unless {@code keep_key_after_cancel} is false. Claims count these keys as in use. */
 public interface KeptKeyMapper {
   static KeptKeyMapper of(Transaction tx) {
     return tx.mapper(KeptKeyMapper.class);

@@ -34,6 +34,14 @@
   </select>
 
   <!--
+    A heartbeat without a length keeps the current one. Only claims and heartbeats set updated_at of a claimed job, and they set it to the start
+    of the lease. A lease that has no positive length gets the default of a claim.
+  -->
+  <sql id="lease_end">
+    (now_ms + coalesce(lease_ms, case when lease_expires_at &gt; updated_at then lease_expires_at - updated_at else 60000 end))
+  </sql>
+
+  <!--
     Gives claims a new lease. No row: the caller does not hold the job. due_at stays, unless the new lease ends before it or the
     old one was already found to have run out. The lease never extends past the timeout of the attempt.
   -->
@@ -50,12 +58,12 @@
     )
     update job
        set measured_ms = lease_expires_at - now_ms,
-           lease_expires_at = case when <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> &lt; now_ms + lease_ms
-                                   then <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> else now_ms + lease_ms end,
+           lease_expires_at = case when <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> &lt; <include refid="lease_end"/>
+                                   then <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> else <include refid="lease_end"/> end,
            claimable = false,
-           due_at = case when due_at &lt;= now_ms + lease_ms then due_at
-                         when <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> &lt; now_ms + lease_ms
-                         then <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> else now_ms + lease_ms end,
+           due_at = case when due_at &lt;= <include refid="lease_end"/> then due_at
+                         when <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> &lt; <include refid="lease_end"/>
+                         then <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> else <include refid="lease_end"/> end,
            progress = coalesce(new_progress, progress),
            status_message = coalesce(new_status_message, status_message),
            updated_at = now_ms

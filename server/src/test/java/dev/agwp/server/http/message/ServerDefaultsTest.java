@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
 /** What the contract states as {@code x-server-default}, held against a server that is called without the value. */
 final class ServerDefaultsTest {
   private static final String DIGEST = "sha256:" + "0".repeat(64);
+  private static final String LAST_DURATION = "the last specified duration";
 
   @EveryDatabase
   @Extended
@@ -64,6 +65,7 @@ final class ServerDefaultsTest {
     api.post("/v1/jobs", "{\"queue\": \"q\"}").ok();
     JsonNode claimed = api.claim("w");
     String jobId = claimed.get(0).get("job_id").asText();
+    api.call("heartbeat", jobId, "w", "\"lease_seconds\": 600").ok();
     ObjectNode kept = api.call("heartbeat", jobId, "w").ok();
     api.aQueuedJob();
     JsonNode next = api.call("complete", jobId, "w", "\"claim_next\": {\"queues\": [\"q\"]}").ok().get("next_job");
@@ -83,7 +85,7 @@ final class ServerDefaultsTest {
             api.post("/v1/job-changes", "{\"change\": \"cancel\", \"queue\": \"none\"}").ok().get("dry_run").asText()),
         Map.entry("getJob.wait_seconds", waited(() -> api.get("/v1/jobs/" + failed.get("job_id").asText()))),
         Map.entry("watchEvents.wait_seconds", waited(() -> api.get("/v1/events?queue=none"))),
-        Map.entry("HeartbeatJobRequest.lease_seconds", seconds(kept, "updated_at", "lease_expires_at")),
+        Map.entry("HeartbeatJobRequest.lease_seconds", seconds(kept, "updated_at", "lease_expires_at").replace("600", LAST_DURATION)),
         Map.entry("HeartbeatJobRequest.omit_payload", String.valueOf(!kept.has("payload"))),
         Map.entry("ClaimNext.lease_seconds", seconds(next, "updated_at", "lease_expires_at")),
         Map.entry("FailJobRequest.reason", failed.at("/last_error/reason").asText()),
@@ -186,15 +188,15 @@ final class ServerDefaultsTest {
         "listSchedules.page_size", String.valueOf(api.get("/v1/schedules").ok().get("schedules").size()));
   }
 
-  /** Held against a renewal for one second, which may be a while before: least() leaves that out. */
+  /** Compared with a renewal for 600 seconds, which may be a while before: least() leaves that out. */
   private static String renewed(Api api, ObjectNode lease) {
     String path = "/v1/leases/" + lease.get("lease_id").asText() + "/renew";
     String call = "{\"holder\": \"h\", \"fencing_token\": " + lease.get("fencing_token");
     return least(() -> {
-      ObjectNode shortened = api.post(path, call + ", \"ttl_seconds\": 1}").ok();
+      ObjectNode specified = api.post(path, call + ", \"ttl_seconds\": 600}").ok();
       ObjectNode renewed = api.post(path, call + "}").ok();
-      return 1 + Duration.between(instant(shortened, "expires_at"), instant(renewed, "expires_at")).toSeconds();
-    });
+      return 600 + Duration.between(instant(specified, "expires_at"), instant(renewed, "expires_at")).toSeconds();
+    }).replace("600", LAST_DURATION);
   }
 
   private static ObjectNode integrate(Api api, ObjectNode lease, String more) {
