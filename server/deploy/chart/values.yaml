@@ -18,7 +18,7 @@ database:
   secretName: agwp-db
   secretKey: AGWP_DB
   # The key in that Secret that holds the database's CA certificate, such as ca.crt. It is mounted as /db/ca.crt. End the URL with
-  # &sslmode=verify-full&sslrootcert=/db/ca.crt, or an attacker on the network can obtain the password.
+  # &sslrootcert=/db/ca.crt. Otherwise the certificate must come from a public CA, or the URL must set sslmode.
   caKey: ""
 
 # Exactly one of the next two values is required.

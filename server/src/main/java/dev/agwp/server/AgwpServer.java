@@ -24,7 +24,6 @@ import dev.agwp.server.job.ReusableResultResource;
 import dev.agwp.server.job.artifact.ArtifactResource;
 import dev.agwp.server.job.bulk.JobChangeResource;
 import dev.agwp.server.job.bulk.JobChanges;
-import dev.agwp.server.job.bulk.UnknownFields;
 import dev.agwp.server.job.claim.ClaimWaiters;
 import dev.agwp.server.job.claim.JobClaimer;
 import dev.agwp.server.job.deadline.StartDeadlines;

@@ -37,7 +37,7 @@ final class Stage {
   private static final String HEX = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08";
   private static final String STATEMENT = """
       {"_type":"https://in-toto.io/Statement/v1","subject":[{"name":"a","digest":{"sha256":"%s"}}],\
-      "predicateType":"https://in-toto.io/attestation/test-result/v0.1","predicate":{"result":"PASSED"}}""".formatted(HEX);
+      "predicateType":"https://in-toto.io/attestation/test-result/v0.1","predicate":{}}""".formatted(HEX);
   /** What a call must not give twice. */
   private static final Set<String> FRESH = Set.of("unique_key", "request_id", "name", "sequence_key");
   // What a refused call leaves claimed is not claimed again while the matrix runs.
@@ -210,7 +210,9 @@ final class Stage {
     }
     plain.post("/v1/gates", gate.deepCopy().put("gate_id", commit.substring(0, 32)));
     plain.post("/v1/gates", gate);
-    ObjectNode completion = ofWorker().put("outcome", "failed").set("attestation", attestation());
+    String statement = STATEMENT.replace("\"sha256\":\"" + HEX, "\"gitCommit\":\"" + commit);
+    ObjectNode completion = ofWorker().put("outcome", "failed")
+        .set("attestation", attestation().put("body", statement.getBytes(StandardCharsets.UTF_8)));
     completion.putObject("result").putObject("tests").put("total", 3).put("failed", 1).putArray("failures").addObject().put("name", "t ☃")
         .put("message", "a\nb");
     for (int i = 0; i < 2; i++) {
