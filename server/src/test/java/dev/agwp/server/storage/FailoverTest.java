@@ -50,6 +50,12 @@ final class FailoverTest {
         assertThat(leases.given("carol", "b").get("fencing_token").asLong()).isEqualTo(1_000_002);
         assertThat(new Leases(api, "new").given("carol", "b").get("fencing_token").asLong()).isEqualTo(1_000_001);
         assertThat(api.job(api.aClaimedJob("w")).get("attempts").asLong()).isOne();
+
+        api.call("release", reclaimed, "w", "\"fencing_token\": 1").ok();
+        assertThat(api.claim("w").findValuesAsText("attempts")).containsExactly("1000001");
+        api.call("complete", reclaimed, "w", "\"fencing_token\": 2").refused(409, "failed_precondition");
+        api.call("release", reclaimed, "w", "\"fencing_token\": 1000001").ok();
+        assertThat(api.claim("w").findValuesAsText("attempts")).containsExactly("1000002");
       }
     }
   }

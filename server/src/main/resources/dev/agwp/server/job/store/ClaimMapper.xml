@@ -67,7 +67,7 @@
            due_at = (select now_ms from clock)
                     + 1000 * case when cast(options->>'timeout_seconds' as bigint) &lt; cast(request->>'lease_seconds' as bigint)
                                   then cast(options->>'timeout_seconds' as bigint) else cast(request->>'lease_seconds' as bigint) end,
-           attempts = attempts + 1,
+           attempts = <include refid="dialect.next_token"/>,
            attempts_used = attempts_used + 1,
            claimed_by = request->>'holder',
            lease_expires_at = (select now_ms from clock)
@@ -76,7 +76,7 @@
            claim_request_id = request->>'request_id',
            claim_position = place,
            claimed_at = (select now_ms from clock),
-           claimed_number = attempts + 1,
+           claimed_number = <include refid="dialect.next_token"/>,
            measured_ms = (select now_ms from clock)
                          - case when state = 'claimed' then lease_expires_at when run_at &gt; updated_at then run_at else updated_at end,
            progress = null,
