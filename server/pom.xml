@@ -473,7 +473,7 @@
                     <include>dev/agwp/server/cli/InvalidInputException.class</include>
                     <include>dev/agwp/server/cli/LocalState.class</include>
                     <include>dev/agwp/server/cli/OwnServer.class</include>
-                    <include>dev/agwp/server/cli/Suggestions.class</include>
+                    <include>dev/agwp/server/problem/Suggestions.class</include>
                     <include>dev/agwp/server/cli/ProgressLine.class</include>
                     <include>dev/agwp/server/cli/Table*.class</include>
                     <include>dev/agwp/server/cli/TextFile.class</include>

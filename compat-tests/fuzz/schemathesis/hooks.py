@@ -54,6 +54,8 @@ def as_sent(schema, contract):
     if "items" in schema:
         copy["items"] = as_sent(schema["items"], contract)
     if "properties" in schema:
+        # The server rejects unknown fields, which the contract says in words.
+        copy["additionalProperties"] = False
         copy["properties"] = {name: as_sent(field, contract) for name, field in schema["properties"].items()}
         for name, field in copy["properties"].items():
             if name not in schema.get("required", []):

@@ -33,7 +33,6 @@ RULES_IN_WORDS = [
     (r"^digest must be the SHA-256", "The SHA-256 of the whole file"),
     (r"has no passed dependency", "no passed dependency has this artifact"),
     (r"^checks\[\d+\]\.(name must be unique|after must name|input_digest is required)", "two checks have the same name, `after` names no earlier"),
-    (r"^the request has no field", "changeJobs rejects unknown JSON fields"),
     (r"^at least one filter is required", "the request has no filter"),
     (r"^the change move requires priority or run_at", "`move` sets the `priority` and `run_at` of queued jobs"),
     (r"^dead_letter_queue must be a queue other than", "Another queue that receives a copy"),

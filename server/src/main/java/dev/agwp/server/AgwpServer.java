@@ -179,7 +179,6 @@ public final class AgwpServer implements RunningServer {
         new ReusableResultResource(database),
         new GateResource(database),
         new PermissionsResource(),
-        new UnknownFields(contract),
         new ScheduleResource(database, jobs.enqueue()),
         new LeaseResource(database, leaseWaiters, repo -> pathsAreFree(leaseWaiters, repo)),
         new IntegrationResource(database, jobs.enqueue()),

@@ -2,6 +2,7 @@ package dev.agwp.server.cli;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.server.problem.Suggestions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;

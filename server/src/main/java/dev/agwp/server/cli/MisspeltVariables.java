@@ -1,5 +1,6 @@
 package dev.agwp.server.cli;
 
+import dev.agwp.server.problem.Suggestions;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

@@ -16,7 +16,7 @@ public final class Suggestions {
   }
 
   /** The Levenshtein distance. Picocli's suggestions compare only the first two letters of an option. */
-  private static int editDistance(String from, String to) {
+  public static int editDistance(String from, String to) {
     int[] row = IntStream.rangeClosed(0, to.length()).toArray();
     for (int i = 0; i < from.length(); i++) {
       int[] next = new int[row.length];

@@ -14,7 +14,6 @@ import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.TestPostgresql;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
-import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;

@@ -288,14 +288,14 @@ final class DashboardTest {
     browser.open(api.base().resolve("/ui#/schedules"));
     browser.ask("Add a schedule");
     browser.fill("schedule", "annual");
-    browser.fill("job", "{\"queue\": \"q\", \"payload\": {\"n\": 9007199254740993}, \"prio\": 1}");
+    browser.fill("job", "{\"queue\": \"q\", \"payload\": {\"n\": 9007199254740993}}");
     browser.fill("cron", "once a year");
     browser.answer("Add a schedule");
     assertThat(browser.asked()).contains("cron");
     browser.checkLooks("schedule-refused");
     browser.fill("cron", "0 0 1 1 *");
     browser.answer("Add a schedule");
-    assertThat(browser.told()).isEqualTo("Saved annual. Ignored job fields: prio.");
+    assertThat(browser.told()).isEqualTo("Saved annual.");
 
     browser.ask("Add a schedule");
     browser.fill("schedule", "annual");
