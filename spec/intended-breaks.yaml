@@ -46,3 +46,40 @@
   findings:
     typescript:
       - '@agwp/sdk*: export RepoQuery'
+
+- reason: A misspelt field, such as fencingToken, was ignored, so a stale result was stored.
+  changelog: >-
+    Unknown JSON fields and query parameters under `/v1` return 400 with the nearest known name. Correct or remove them.
+  findings:
+    replay:
+      - 'json.*..body/unknown-field: status was 20*, is 400 invalid_argument: tomorrow is not a known field*'
+      - 'json.beside.unknown-paths/09-an unknown parameter: status was 200, is 400 *'
+
+- reason: An ignored filter changes more jobs than the caller intended.
+  changelog: >-
+    Bulk operations also reject unknown Protobuf fields. Upgrade the server before you use a new filter.
+  findings:
+    replay:
+      - 'protobuf.changeJobs..body/unknown-field: status was 200, is 400 *'
+
+- reason: A pass was stored with a statement about something else.
+  changelog: >-
+    Every queue rejects an in-toto Statement about another subject, job, attempt or principal. First fix the workers in `attestation_faults`.
+  findings:
+    replay:
+      - '*.attestation.not-held-against-a-job/*about another*: status was 200, is 400 *'
+
+- reason: A heartbeat without a length cut a one-hour lease to a minute.
+  changelog: >-
+    A heartbeat without `lease_seconds`, or a renewal without `ttl_seconds`, keeps the lease's length instead of 60 s. To get 60 s, send it.
+  findings:
+    contract:
+      - 'default-changed HeartbeatJobRequest.lease_seconds: 60 -> *'
+      - 'default-changed RenewLeaseRequest.ttl_seconds: 60 -> *'
+
+- reason: A file was served with a digest that it did not have.
+  changelog: >-
+    The server rejects an artifact whose `digest` contradicts its content. Send the SHA-256 of the whole file.
+  findings:
+    replay:
+      - '*.appendJobArtifact.digest/taken: status was 200, is 400 *'

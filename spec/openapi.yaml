@@ -30,12 +30,15 @@ info:
     are pinned here (`x-protobuf-index`) and are never changed or reused. `agwp.proto` is generated from this document and served at
     `/agwp.proto`. A UTF-8 byte order mark before a JSON body is ignored.
 
-    **Compatibility.** Receivers ignore unknown fields in both formats, except for changeJobs in JSON. Enums that only the server sends
+    **Compatibility.** Clients ignore unknown response fields in both formats. Enums that only the server sends
     (`x-extensible-enum`) may gain values, and clients preserve unknown values. Responses omit optional fields that have no value and never
     set them to null. In a request, null is the same as omitting the field.
 
-    **Parameters.** Repeating one of an operation's query parameters returns `invalid_argument`. Unknown parameters are
-    ignored. The response header `Agwp-Ignored-Fields` names the ignored parameters and JSON fields of a request.
+    **Parameters.** Repeating one of an operation's query parameters returns `invalid_argument`.
+
+    **Unknown input.** The server rejects an unknown JSON field or query parameter with `invalid_argument`, unless the request header
+    `Agwp-Contract` declares a newer contract version than the server's, such as `2.1.0`; a suffix is not compared. The server then ignores
+    the input, as it ignores unknown Protobuf fields, and names it in the response header `Agwp-Ignored-Fields`. changeJobs ignores nothing.
 
     **Time.** Leases, delays and ordering use only the database clock. Timestamps are RFC 3339 in UTC with milliseconds in JSON, and
     `google.protobuf.Timestamp` in Protobuf. Durations are integer seconds in fields named `*_seconds`. A time in a request
@@ -48,7 +51,9 @@ info:
     **Authentication.** A server that requires credentials accepts `Authorization: Bearer <token>`, and the token alone
     determines the principal. A credential has scopes: `enqueue`, `work`, `read` and `operate`. Each operation lists its required scope in
     `x-scopes`. A credential can be restricted to specific queues. A call that names another queue then returns `permission_denied`, and
-    jobs in other queues appear not to exist. A server without authentication treats every caller as the principal `local`. A server can
+    jobs in other queues appear not to exist. A server without authentication treats every caller as the principal `local`. By default
+    it returns `permission_denied` for a request that is forwarded or whose `Host` is not local. Every server returns `permission_denied` for
+    a foreign `Origin` that it does not allow. A server can
     rate-limit requests per principal and invalid credentials per address. Requests over a limit return `resource_exhausted` with
     `Retry-After`.
 
@@ -1267,8 +1272,8 @@ paths:
         or replace its successor's files. It does not extend the lease.
 
         Send a file's chunks in order, one at a time. The chunk with `digest` finishes the file, which then never changes. `offset` makes
-        the call idempotent: bytes before the current end of the file are ignored. The server does not compute the digest; readers compare
-        it.
+        the call idempotent: bytes before the current end of the file are ignored. If the digest contradicts the content, the chunk is
+        rejected and the file stays unfinished.
 
         By default, an attempt can store 256 MiB in 1,000 files. The first upload of an attempt deletes the files of earlier attempts.
       x-error-codes:
@@ -2195,7 +2200,8 @@ paths:
         of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same
         jobs.
 
-        Unlike other operations, changeJobs rejects unknown JSON fields, because an ignored filter would change more jobs than intended.
+        changeJobs rejects unknown fields and query parameters from every client and in both formats, because an ignored filter would change
+        more jobs than intended.
 
         `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
       x-error-codes:
@@ -2726,6 +2732,7 @@ paths:
         response includes a signed checkpoint. A checkpoint stored elsewhere lets you prove that the log was later truncated or rewritten.
       x-since: 1.4.0
       x-error-codes:
+        invalid_argument: The request has an unknown query parameter.
         unauthenticated: The credential is invalid, or a required credential is missing.
         permission_denied: The credential lacks the `read` scope or is restricted to specific queues. The audit log covers all queues.
         unavailable: The database cannot be reached.
@@ -2756,6 +2763,7 @@ paths:
         Returns the principal, scopes and queues of the credential in the request, so that a client can offer only the actions that are
         allowed. Without authentication, the caller is `local` and has every permission.
       x-error-codes:
+        invalid_argument: The request has an unknown query parameter.
         unauthenticated: The credential is invalid, or a required credential is missing.
         permission_denied: The credential lacks the `read` scope.
       responses:
@@ -3416,6 +3424,7 @@ components:
             How many times the job has been claimed, 0 to 4294967295. Each claim increments the value and it never decreases, so it is the
             claim's fencing token. After a restore from backup, it continues above all previously issued values if the operator has advanced
             it far enough with `agwp-server restored`.
+            After a database failover, the next claim can raise it by a million or more.
           x-protobuf-data-type: uint32
           x-protobuf-index: 6
         max_attempts:

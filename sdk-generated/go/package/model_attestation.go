@@ -2,7 +2,7 @@
 
 package agwp
 
-// Attestation: A signed or unsigned statement of what was validated. If the queue requires attestations, it must be an in-toto Statement v1 or v0.1: bare, in a DSSE envelope or in a Sigstore bundle. It must then be strict UTF-8 JSON without duplicate keys, nested at most 32 levels deep, with 1 to 64 subjects that each have a digest. An envelope needs 1 to 8 signatures, with a `keyid` of at most 256 characters. Other queues accept any bytes.
+// Attestation: A signed or unsigned statement of what was validated. If the queue requires attestations, it must be an in-toto Statement v1 or v0.1: bare, in a DSSE envelope or in a Sigstore bundle. It must then be strict UTF-8 JSON without duplicate keys, nested at most 32 levels deep, with 1 to 64 subjects that each have a digest. An envelope needs 1 to 8 signatures, with a `keyid` of at most 256 characters. Other queues accept any bytes, except a Statement that contradicts the completion.
 type Attestation struct {
 	// The media type of the body, 3 to 128 characters: `application/vnd.in-toto+json` for an in-toto Statement, `application/vnd.dsse.envelope.v1+json` for a signed Statement, or any other `type/subtype` without parameters. The server also parses `application/vnd.in-toto.PREDICATE+dsse` as a DSSE envelope, and `application/vnd.dev.sigstore.bundle+json` and `application/vnd.dev.sigstore.bundle.v0.3+json` as a Sigstore bundle. Other types are not parsed.
 	MediaType string `json:"media_type"`

@@ -10,7 +10,7 @@ type AttestationFaults struct {
 	Principal string `json:"principal"`
 	// The worker label in the completions.
 	Worker string `json:"worker"`
-	// Why a queue that requires attestations would reject the attestation: `malformed` (it does not match its media type), `over_limit` (it exceeds a parsing limit; see Attestation), `not_a_statement` (another media type, or a DSSE envelope or Sigstore bundle with other content), `old_statement` (a Statement v0.1, only in stored counts), or `other_job`, `other_principal`, `other_subject` or `other_attempt` (that value does not match the completion). A completion with several defects is counted under each. Later releases may add values.
+	// Why a queue that requires attestations would reject the attestation: `malformed` (it does not match its media type), `over_limit` (it exceeds a parsing limit; see Attestation), `not_a_statement` (another media type, or a DSSE envelope or Sigstore bundle with other content). These occur only in counts that an earlier release stored: `old_statement` (a Statement v0.1), and `other_job`, `other_principal`, `other_subject` or `other_attempt` (that value did not match the completion). Later releases may add values.
 	Kind string `json:"kind"`
 	// How many completions had this defect. A retried completion counts once, and rejected completions are not counted.
 	Completions uint64 `json:"completions"`

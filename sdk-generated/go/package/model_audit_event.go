@@ -36,7 +36,7 @@ type AuditEvent struct {
 	AttestationDigest *string `json:"attestation_digest,omitempty"`
 	// The ID of the token, key, lease or integration that was changed. Not used for jobs and queues.
 	Subject *string `json:"subject,omitempty"`
-	// Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For `job_completed`, the attestation's defects as AttestationFaults kinds, for example `attestation_faults=other_job,other_subject`. For `job_enqueued`, the job's `subject`, as `subject=gitCommit:<hex>`. For `job_step_saved`, the step, as `step=export revision=0 children=3`.
+	// Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For `job_completed`, the attestation's defects as AttestationFaults kinds, for example `attestation_faults=malformed`. For `job_enqueued`, the job's `subject`, as `subject=gitCommit:<hex>`. For `job_step_saved`, the step, as `step=export revision=0 children=3`.
 	Detail *string `json:"detail,omitempty"`
 	// The `X-Request-Id` of the request that made the change. Absent if no request caused the change.
 	RequestId *string `json:"request_id,omitempty"`

@@ -12,7 +12,7 @@ type CompleteJobRequest struct {
 	Summary *string `json:"summary,omitempty"`
 	// The machine-readable result: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
 	Result Object `json:"result,omitempty"`
-	// The attestation, stored byte for byte in the transaction that completes the job. Its content can cause a rejection only if the queue requires attestations.
+	// The attestation, stored byte for byte in the transaction that completes the job. An in-toto Statement that contradicts the completion is rejected. Other content can cause a rejection only if the queue requires attestations.
 	Attestation *Attestation `json:"attestation,omitempty"`
 	// The `http` or `https` URL of the job's log, at most 2048 characters. The server never fetches it.
 	LogUrl *string `json:"log_url,omitempty"`

@@ -50,7 +50,7 @@ type EnqueueJobRequest struct {
 	SequenceKey *string `json:"sequence_key,omitempty"`
 	// What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries, whether they pass or not. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
 	SequenceMode *SequenceMode `json:"sequence_mode,omitempty"`
-	// The version of the job's input, 0 to 9007199254740991. A version below the highest of the `sequence_key` is rejected with the reason `superseded`, so a late request cannot cancel newer work. The highest version is kept as long as the sequence's last job.
+	// The version of the job's input, 0 to 9007199254740991. A version below the highest of the `sequence_key` is rejected with the reason `superseded`, so a late request cannot cancel newer work. The highest version is kept until all jobs of the sequence have finished and retention has deleted the last one.
 	SequenceVersion *uint64 `json:"sequence_version,omitempty"`
 	// The longest delay in seconds of a series of jobs that replace each other, 1 to 31536000, counted from the first job's enqueueing. Limits `run_at`, so that constant updates cannot postpone the work forever. Requires the `sequence_mode` `replace`.
 	MaxDelaySeconds *int32 `json:"max_delay_seconds,omitempty"`

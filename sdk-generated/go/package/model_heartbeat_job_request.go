@@ -6,7 +6,7 @@ package agwp
 type HeartbeatJobRequest struct {
 	// The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
 	Worker string `json:"worker"`
-	// The new lease duration in seconds from now, 1 to 86400. Defaults to 60.
+	// The new lease duration in seconds from now, 1 to 86400. If omitted, the lease keeps the duration that the claim or a later heartbeat last specified.
 	LeaseSeconds *int32 `json:"lease_seconds,omitempty"`
 	// Percent complete, 0 to 100. Unchanged if omitted.
 	Progress *int32 `json:"progress,omitempty"`

@@ -16,7 +16,7 @@ type Job struct {
 	Payload Object `json:"payload,omitempty"`
 	// The priority, -2147483648 to 2147483647. Jobs with a higher priority are claimed first.
 	Priority int32 `json:"priority"`
-	// How many times the job has been claimed, 0 to 4294967295. Each claim increments the value and it never decreases, so it is the claim's fencing token. After a restore from backup, it continues above all previously issued values if the operator has advanced it far enough with `agwp-server restored`.
+	// How many times the job has been claimed, 0 to 4294967295. Each claim increments the value and it never decreases, so it is the claim's fencing token. After a restore from backup, it continues above all previously issued values if the operator has advanced it far enough with `agwp-server restored`. After a database failover, the next claim can raise it by a million or more.
 	Attempts uint64 `json:"attempts"`
 	// How many attempts are allowed before the job becomes `dead`. Released claims do not count.
 	MaxAttempts uint64 `json:"max_attempts"`

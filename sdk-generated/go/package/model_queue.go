@@ -16,11 +16,11 @@ type Queue struct {
 	RequireFencing *bool `json:"require_fencing,omitempty"`
 	// The workers that called heartbeat, complete, fail or release on this queue without a fencing token. Such calls are rejected when tokens are required. Lists the 1000 most recent entries from the last 30 days, newest first. Absent if empty, and in listQueues.
 	UnfencedCalls []UnfencedCalls `json:"unfenced_calls,omitempty"`
-	// The attestation policy for completions. `none` accepts any attestation or none. `required` needs an in-toto Statement, bare or in a DSSE envelope. `signed` needs a Statement in an envelope with a valid signature from one of the caller's unrevoked keys. Later releases may add values.
+	// The attestation policy for completions. `none` requires no attestation. `required` needs an in-toto Statement, bare or in a DSSE envelope. `signed` needs a Statement in an envelope with a valid signature from one of the caller's unrevoked keys. Later releases may add values.
 	Attestation *string `json:"attestation,omitempty"`
 	// The workers whose attestations were accepted but would be rejected if this queue required attestations, with the cause. Lists the 1000 most recent entries from the last 30 days, newest first. Completions without an attestation are not included. Absent if empty, and in listQueues.
 	AttestationFaults []AttestationFaults `json:"attestation_faults,omitempty"`
-	// The retention period for succeeded jobs, in seconds. After this period, jobs are deleted with their attestations, except jobs that validate an integration. Absent if not set by updateQueue. The server's `--retain-succeeded` then applies, and without that option the jobs are kept indefinitely.
+	// The retention period for succeeded jobs, in seconds. After this period, jobs are deleted with their attestations, except jobs that an integration, a parent, an unfinished dependent or an unfinished sequence needs. Absent if not set by updateQueue. The server's `--retain-succeeded` then applies, and without that option the jobs are kept indefinitely.
 	RetainSucceededSeconds *int32 `json:"retain_succeeded_seconds,omitempty"`
 	// The retention period for `dead` jobs, in seconds; see `retain_succeeded_seconds`. Absent if not set by updateQueue, in which case the server's `--retain-dead` applies.
 	RetainDeadSeconds *int32 `json:"retain_dead_seconds,omitempty"`
@@ -50,7 +50,7 @@ type Queue struct {
 	RetryJitterPercent *int32 `json:"retry_jitter_percent,omitempty"`
 	// How many seconds each attempt may run, for jobs without their own timeout. Absent if not set.
 	TimeoutSeconds *int32 `json:"timeout_seconds,omitempty"`
-	// True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Absent if false.
+	// True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Treat an absent value as false.
 	KeepKeyAfterCancel *bool `json:"keep_key_after_cancel,omitempty"`
 	// True if the queue serves its concurrency keys in turn; see UpdateQueueRequest. Absent if false.
 	Fair *bool `json:"fair,omitempty"`

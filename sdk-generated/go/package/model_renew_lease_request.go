@@ -8,7 +8,7 @@ type RenewLeaseRequest struct {
 	Holder string `json:"holder"`
 	// The `fencing_token` returned by acquireLease, 1 to 9007199254740991. A decimal string is also accepted.
 	FencingToken uint64 `json:"fencing_token"`
-	// Seconds until the lease expires, from when this call is applied, 1 to 86400. Defaults to 60.
+	// Seconds until the lease expires, from when this call is applied, 1 to 86400. If omitted, the lease keeps the duration that acquireLease or a later renewal last specified.
 	TtlSeconds *int32 `json:"ttl_seconds,omitempty"`
 }
 

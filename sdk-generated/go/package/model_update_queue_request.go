@@ -40,7 +40,7 @@ type UpdateQueueRequest struct {
 	RetryJitterPercent *int32 `json:"retry_jitter_percent,omitempty"`
 	// How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to jobs that are enqueued from now on. 0 removes the default. Unchanged if omitted.
 	TimeoutSeconds *int32 `json:"timeout_seconds,omitempty"`
-	// If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob, although the call is rejected. False for a new queue. Unchanged if omitted.
+	// If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob, although the call is rejected. True for a new queue. Unchanged if omitted.
 	KeepKeyAfterCancel *bool `json:"keep_key_after_cancel,omitempty"`
 	// If true, claims serve the queue's `concurrency_key` values in turn, and `priority` applies within each key. The jobs without a key share one turn. The first fair queue of a database makes the server build an index. False for a new queue. Unchanged if omitted.
 	Fair *bool `json:"fair,omitempty"`

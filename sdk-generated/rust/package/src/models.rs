@@ -286,7 +286,7 @@ impl Message for ArtifactChunk {
     fn name_calls(&mut self) {}
 }
 
-/// A signed or unsigned statement of what was validated. If the queue requires attestations, it must be an in-toto Statement v1 or v0.1: bare, in a DSSE envelope or in a Sigstore bundle. It must then be strict UTF-8 JSON without duplicate keys, nested at most 32 levels deep, with 1 to 64 subjects that each have a digest. An envelope needs 1 to 8 signatures, with a `keyid` of at most 256 characters. Other queues accept any bytes.
+/// A signed or unsigned statement of what was validated. If the queue requires attestations, it must be an in-toto Statement v1 or v0.1: bare, in a DSSE envelope or in a Sigstore bundle. It must then be strict UTF-8 JSON without duplicate keys, nested at most 32 levels deep, with 1 to 64 subjects that each have a digest. An envelope needs 1 to 8 signatures, with a `keyid` of at most 256 characters. Other queues accept any bytes, except a Statement that contradicts the completion.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
@@ -321,7 +321,7 @@ pub struct AttestationFaults {
     /// The worker label in the completions.
     #[serde(rename = "worker")]
     pub worker: String,
-    /// Why a queue that requires attestations would reject the attestation: `malformed` (it does not match its media type), `over_limit` (it exceeds a parsing limit; see Attestation), `not_a_statement` (another media type, or a DSSE envelope or Sigstore bundle with other content), `old_statement` (a Statement v0.1, only in stored counts), or `other_job`, `other_principal`, `other_subject` or `other_attempt` (that value does not match the completion). A completion with several defects is counted under each. Later releases may add values.
+    /// Why a queue that requires attestations would reject the attestation: `malformed` (it does not match its media type), `over_limit` (it exceeds a parsing limit; see Attestation), `not_a_statement` (another media type, or a DSSE envelope or Sigstore bundle with other content). These occur only in counts that an earlier release stored: `old_statement` (a Statement v0.1), and `other_job`, `other_principal`, `other_subject` or `other_attempt` (that value did not match the completion). Later releases may add values.
     #[serde(rename = "kind")]
     pub kind: AttestationFault,
     /// How many completions had this defect. A retried completion counts once, and rejected completions are not counted.
@@ -388,7 +388,7 @@ pub struct AuditEvent {
     /// The ID of the token, key, lease or integration that was changed. Not used for jobs and queues.
     #[serde(rename = "subject", default, skip_serializing_if = "Option::is_none")]
     pub subject: Option<String>,
-    /// Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For `job_completed`, the attestation's defects as AttestationFaults kinds, for example `attestation_faults=other_job,other_subject`. For `job_enqueued`, the job's `subject`, as `subject=gitCommit:<hex>`. For `job_step_saved`, the step, as `step=export revision=0 children=3`.
+    /// Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For `job_completed`, the attestation's defects as AttestationFaults kinds, for example `attestation_faults=malformed`. For `job_enqueued`, the job's `subject`, as `subject=gitCommit:<hex>`. For `job_step_saved`, the step, as `step=export revision=0 children=3`.
     #[serde(rename = "detail", default, skip_serializing_if = "Option::is_none")]
     pub detail: Option<String>,
     /// The `X-Request-Id` of the request that made the change. Absent if no request caused the change.
@@ -763,7 +763,7 @@ pub struct CompleteJobRequest {
     /// The machine-readable result: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
     #[serde(rename = "result", default, skip_serializing_if = "Option::is_none")]
     pub result: Option<Object>,
-    /// The attestation, stored byte for byte in the transaction that completes the job. Its content can cause a rejection only if the queue requires attestations.
+    /// The attestation, stored byte for byte in the transaction that completes the job. An in-toto Statement that contradicts the completion is rejected. Other content can cause a rejection only if the queue requires attestations.
     #[serde(rename = "attestation", default, skip_serializing_if = "Option::is_none")]
     pub attestation: Option<Attestation>,
     /// The `http` or `https` URL of the job's log, at most 2048 characters. The server never fetches it.
@@ -807,7 +807,7 @@ impl CompleteJobRequest {
         self
     }
 
-    /// The attestation, stored byte for byte in the transaction that completes the job. Its content can cause a rejection only if the queue requires attestations.
+    /// The attestation, stored byte for byte in the transaction that completes the job. An in-toto Statement that contradicts the completion is rejected. Other content can cause a rejection only if the queue requires attestations.
     #[must_use]
     pub fn attestation(mut self, attestation: Attestation) -> Self {
         self.attestation = Some(attestation);
@@ -1081,7 +1081,7 @@ pub struct EnqueueJobRequest {
     /// What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries, whether they pass or not. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
     #[serde(rename = "sequence_mode", default, skip_serializing_if = "Option::is_none")]
     pub sequence_mode: Option<SequenceMode>,
-    /// The version of the job's input, 0 to 9007199254740991. A version below the highest of the `sequence_key` is rejected with the reason `superseded`, so a late request cannot cancel newer work. The highest version is kept as long as the sequence's last job.
+    /// The version of the job's input, 0 to 9007199254740991. A version below the highest of the `sequence_key` is rejected with the reason `superseded`, so a late request cannot cancel newer work. The highest version is kept until all jobs of the sequence have finished and retention has deleted the last one.
     #[serde(rename = "sequence_version", default, skip_serializing_if = "Option::is_none")]
     pub sequence_version: Option<u64>,
     /// The longest delay in seconds of a series of jobs that replace each other, 1 to 31536000, counted from the first job's enqueueing. Limits `run_at`, so that constant updates cannot postpone the work forever. Requires the `sequence_mode` `replace`.
@@ -1280,7 +1280,7 @@ impl EnqueueJobRequest {
         self
     }
 
-    /// The version of the job's input, 0 to 9007199254740991. A version below the highest of the `sequence_key` is rejected with the reason `superseded`, so a late request cannot cancel newer work. The highest version is kept as long as the sequence's last job.
+    /// The version of the job's input, 0 to 9007199254740991. A version below the highest of the `sequence_key` is rejected with the reason `superseded`, so a late request cannot cancel newer work. The highest version is kept until all jobs of the sequence have finished and retention has deleted the last one.
     #[must_use]
     pub fn sequence_version(mut self, sequence_version: u64) -> Self {
         self.sequence_version = Some(sequence_version);
@@ -1947,7 +1947,7 @@ pub struct HeartbeatJobRequest {
     /// The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
     #[serde(rename = "worker")]
     pub worker: String,
-    /// The new lease duration in seconds from now, 1 to 86400. Defaults to 60.
+    /// The new lease duration in seconds from now, 1 to 86400. If omitted, the lease keeps the duration that the claim or a later heartbeat last specified.
     #[serde(rename = "lease_seconds", default, skip_serializing_if = "Option::is_none")]
     pub lease_seconds: Option<i32>,
     /// Percent complete, 0 to 100. Unchanged if omitted.
@@ -1971,7 +1971,7 @@ impl HeartbeatJobRequest {
         Self { worker: worker.into(), lease_seconds: None, progress: None, status_message: None, fencing_token: None, omit_payload: None }
     }
 
-    /// The new lease duration in seconds from now, 1 to 86400. Defaults to 60.
+    /// The new lease duration in seconds from now, 1 to 86400. If omitted, the lease keeps the duration that the claim or a later heartbeat last specified.
     #[must_use]
     pub fn lease_seconds(mut self, lease_seconds: i32) -> Self {
         self.lease_seconds = Some(lease_seconds);
@@ -2179,7 +2179,7 @@ pub struct Job {
     /// The priority, -2147483648 to 2147483647. Jobs with a higher priority are claimed first.
     #[serde(rename = "priority")]
     pub priority: i32,
-    /// How many times the job has been claimed, 0 to 4294967295. Each claim increments the value and it never decreases, so it is the claim's fencing token. After a restore from backup, it continues above all previously issued values if the operator has advanced it far enough with `agwp-server restored`.
+    /// How many times the job has been claimed, 0 to 4294967295. Each claim increments the value and it never decreases, so it is the claim's fencing token. After a restore from backup, it continues above all previously issued values if the operator has advanced it far enough with `agwp-server restored`. After a database failover, the next claim can raise it by a million or more.
     #[serde(rename = "attempts")]
     pub attempts: u64,
     /// How many attempts are allowed before the job becomes `dead`. Released claims do not count.
@@ -2885,7 +2885,7 @@ pub struct Problem {
     /// The invalid fields, if any. Limited to the first 5,000.
     #[serde(rename = "errors", default, skip_serializing_if = "Option::is_none")]
     pub errors: Option<Vec<FieldError>>,
-    /// The machine-readable cause. Absent if none of the following values applies. An error never reveals the current fencing token. Later releases may add values.  For jobs: `unknown_job` (no job has this ID), `not_holder` (the caller does not currently hold the job), `stale_fencing_token` (a later claim under the caller's name holds the job), `fencing_token_required` (a required token is missing), `job_ended` (the job is `succeeded` or `dead`) and `job_cancelled`.  For completions by the holder: `attestation_required` (a required in-toto Statement is missing), `attestation_unsigned` (the queue requires a signature), `attestation_invalid` (no signature verifies with the caller's keys) and `attestation_mismatch` (a required attestation names another subject, job, attempt or principal).  For file leases and integrations: `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call is waiting for one), `not_holder` (no lease of the caller covers the path), `stale_fencing_token` (the token does not match the lease, or an overlapping lease has since been granted), `lease_released`, `lease_expired`, `unknown_integration` and `stale_base` (the path has changed since `base`, or `base` is not an integration in the repository).  For any of these records: `removed` (the record was not found and is old enough for retention to have deleted it). For any call: `slow_body` (the request body timed out; nothing was applied, so the request can be retried unchanged). For sequences: `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry).
+    /// The machine-readable cause. Absent if none of the following values applies. An error never reveals the current fencing token. Later releases may add values.  For jobs: `unknown_job` (no job has this ID), `not_holder` (the caller does not currently hold the job), `stale_fencing_token` (a later claim under the caller's name holds the job), `fencing_token_required` (a required token is missing), `job_ended` (the job is `succeeded` or `dead`) and `job_cancelled`.  For completions by the holder: `attestation_required` (a required in-toto Statement is missing), `attestation_unsigned` (the queue requires a signature), `attestation_invalid` (no signature verifies with the caller's keys) and `attestation_mismatch` (a Statement names another subject, job, attempt or principal, or its result contradicts the outcome).  For file leases and integrations: `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call is waiting for one), `not_holder` (no lease of the caller covers the path), `stale_fencing_token` (the token does not match the lease, or an overlapping lease has since been granted), `lease_released`, `lease_expired`, `unknown_integration` and `stale_base` (the path has changed since `base`, or `base` is not an integration in the repository).  For any of these records: `removed` (the record was not found and is old enough for retention to have deleted it). For any call: `slow_body` (the request body timed out; nothing was applied, so the request can be retried unchanged). For sequences: `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry).
     #[serde(rename = "reason", default, skip_serializing_if = "Option::is_none")]
     pub reason: Option<Reason>,
     /// Fields from a newer server that this SDK does not know.
@@ -2919,13 +2919,13 @@ pub struct Queue {
     /// The workers that called heartbeat, complete, fail or release on this queue without a fencing token. Such calls are rejected when tokens are required. Lists the 1000 most recent entries from the last 30 days, newest first. Absent if empty, and in listQueues.
     #[serde(rename = "unfenced_calls", default, skip_serializing_if = "Option::is_none")]
     pub unfenced_calls: Option<Vec<UnfencedCalls>>,
-    /// The attestation policy for completions. `none` accepts any attestation or none. `required` needs an in-toto Statement, bare or in a DSSE envelope. `signed` needs a Statement in an envelope with a valid signature from one of the caller's unrevoked keys. Later releases may add values.
+    /// The attestation policy for completions. `none` requires no attestation. `required` needs an in-toto Statement, bare or in a DSSE envelope. `signed` needs a Statement in an envelope with a valid signature from one of the caller's unrevoked keys. Later releases may add values.
     #[serde(rename = "attestation", default, skip_serializing_if = "Option::is_none")]
     pub attestation: Option<AttestationPolicy>,
     /// The workers whose attestations were accepted but would be rejected if this queue required attestations, with the cause. Lists the 1000 most recent entries from the last 30 days, newest first. Completions without an attestation are not included. Absent if empty, and in listQueues.
     #[serde(rename = "attestation_faults", default, skip_serializing_if = "Option::is_none")]
     pub attestation_faults: Option<Vec<AttestationFaults>>,
-    /// The retention period for succeeded jobs, in seconds. After this period, jobs are deleted with their attestations, except jobs that validate an integration. Absent if not set by updateQueue. The server's `--retain-succeeded` then applies, and without that option the jobs are kept indefinitely.
+    /// The retention period for succeeded jobs, in seconds. After this period, jobs are deleted with their attestations, except jobs that an integration, a parent, an unfinished dependent or an unfinished sequence needs. Absent if not set by updateQueue. The server's `--retain-succeeded` then applies, and without that option the jobs are kept indefinitely.
     #[serde(rename = "retain_succeeded_seconds", default, skip_serializing_if = "Option::is_none")]
     pub retain_succeeded_seconds: Option<i32>,
     /// The retention period for `dead` jobs, in seconds; see `retain_succeeded_seconds`. Absent if not set by updateQueue, in which case the server's `--retain-dead` applies.
@@ -2970,7 +2970,7 @@ pub struct Queue {
     /// How many seconds each attempt may run, for jobs without their own timeout. Absent if not set.
     #[serde(rename = "timeout_seconds", default, skip_serializing_if = "Option::is_none")]
     pub timeout_seconds: Option<i32>,
-    /// True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Absent if false.
+    /// True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Treat an absent value as false.
     #[serde(rename = "keep_key_after_cancel", default, skip_serializing_if = "Option::is_none")]
     pub keep_key_after_cancel: Option<bool>,
     /// True if the queue serves its concurrency keys in turn; see UpdateQueueRequest. Absent if false.
@@ -3165,7 +3165,7 @@ pub struct RenewLeaseRequest {
     /// The `fencing_token` returned by acquireLease, 1 to 9007199254740991. A decimal string is also accepted.
     #[serde(rename = "fencing_token")]
     pub fencing_token: u64,
-    /// Seconds until the lease expires, from when this call is applied, 1 to 86400. Defaults to 60.
+    /// Seconds until the lease expires, from when this call is applied, 1 to 86400. If omitted, the lease keeps the duration that acquireLease or a later renewal last specified.
     #[serde(rename = "ttl_seconds", default, skip_serializing_if = "Option::is_none")]
     pub ttl_seconds: Option<i32>,
 }
@@ -3177,7 +3177,7 @@ impl RenewLeaseRequest {
         Self { holder: holder.into(), fencing_token: fencing_token, ttl_seconds: None }
     }
 
-    /// Seconds until the lease expires, from when this call is applied, 1 to 86400. Defaults to 60.
+    /// Seconds until the lease expires, from when this call is applied, 1 to 86400. If omitted, the lease keeps the duration that acquireLease or a later renewal last specified.
     #[must_use]
     pub fn ttl_seconds(mut self, ttl_seconds: i32) -> Self {
         self.ttl_seconds = Some(ttl_seconds);
@@ -3575,7 +3575,7 @@ pub struct UpdateQueueRequest {
     /// How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to jobs that are enqueued from now on. 0 removes the default. Unchanged if omitted.
     #[serde(rename = "timeout_seconds", default, skip_serializing_if = "Option::is_none")]
     pub timeout_seconds: Option<i32>,
-    /// If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob, although the call is rejected. False for a new queue. Unchanged if omitted.
+    /// If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob, although the call is rejected. True for a new queue. Unchanged if omitted.
     #[serde(rename = "keep_key_after_cancel", default, skip_serializing_if = "Option::is_none")]
     pub keep_key_after_cancel: Option<bool>,
     /// If true, claims serve the queue's `concurrency_key` values in turn, and `priority` applies within each key. The jobs without a key share one turn. The first fair queue of a database makes the server build an index. False for a new queue. Unchanged if omitted.
@@ -3745,7 +3745,7 @@ impl UpdateQueueRequest {
         self
     }
 
-    /// If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob, although the call is rejected. False for a new queue. Unchanged if omitted.
+    /// If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob, although the call is rejected. True for a new queue. Unchanged if omitted.
     #[must_use]
     pub fn keep_key_after_cancel(mut self, keep_key_after_cancel: bool) -> Self {
         self.keep_key_after_cancel = Some(keep_key_after_cancel);

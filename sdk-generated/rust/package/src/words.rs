@@ -55,7 +55,7 @@ macro_rules! ArtifactKind {
 }
 
 AttestationFault! {
-    /// Why a queue that requires attestations would reject the attestation: `malformed` (it does not match its media type), `over_limit` (it exceeds a parsing limit; see Attestation), `not_a_statement` (another media type, or a DSSE envelope or Sigstore bundle with other content), `old_statement` (a Statement v0.1, only in stored counts), or `other_job`, `other_principal`, `other_subject` or `other_attempt` (that value does not match the completion). A completion with several defects is counted under each. Later releases may add values.
+    /// Why a queue that requires attestations would reject the attestation: `malformed` (it does not match its media type), `over_limit` (it exceeds a parsing limit; see Attestation), `not_a_statement` (another media type, or a DSSE envelope or Sigstore bundle with other content). These occur only in counts that an earlier release stored: `old_statement` (a Statement v0.1), and `other_job`, `other_principal`, `other_subject` or `other_attempt` (that value did not match the completion). Later releases may add values.
     pub enum AttestationFault {
         Malformed = "malformed",
         OverLimit = "over_limit",
@@ -303,7 +303,7 @@ macro_rules! Code {
 }
 
 Reason! {
-    /// The machine-readable cause. Absent if none of the following values applies. An error never reveals the current fencing token. Later releases may add values.  For jobs: `unknown_job` (no job has this ID), `not_holder` (the caller does not currently hold the job), `stale_fencing_token` (a later claim under the caller's name holds the job), `fencing_token_required` (a required token is missing), `job_ended` (the job is `succeeded` or `dead`) and `job_cancelled`.  For completions by the holder: `attestation_required` (a required in-toto Statement is missing), `attestation_unsigned` (the queue requires a signature), `attestation_invalid` (no signature verifies with the caller's keys) and `attestation_mismatch` (a required attestation names another subject, job, attempt or principal).  For file leases and integrations: `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call is waiting for one), `not_holder` (no lease of the caller covers the path), `stale_fencing_token` (the token does not match the lease, or an overlapping lease has since been granted), `lease_released`, `lease_expired`, `unknown_integration` and `stale_base` (the path has changed since `base`, or `base` is not an integration in the repository).  For any of these records: `removed` (the record was not found and is old enough for retention to have deleted it). For any call: `slow_body` (the request body timed out; nothing was applied, so the request can be retried unchanged). For sequences: `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry).
+    /// The machine-readable cause. Absent if none of the following values applies. An error never reveals the current fencing token. Later releases may add values.  For jobs: `unknown_job` (no job has this ID), `not_holder` (the caller does not currently hold the job), `stale_fencing_token` (a later claim under the caller's name holds the job), `fencing_token_required` (a required token is missing), `job_ended` (the job is `succeeded` or `dead`) and `job_cancelled`.  For completions by the holder: `attestation_required` (a required in-toto Statement is missing), `attestation_unsigned` (the queue requires a signature), `attestation_invalid` (no signature verifies with the caller's keys) and `attestation_mismatch` (a Statement names another subject, job, attempt or principal, or its result contradicts the outcome).  For file leases and integrations: `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call is waiting for one), `not_holder` (no lease of the caller covers the path), `stale_fencing_token` (the token does not match the lease, or an overlapping lease has since been granted), `lease_released`, `lease_expired`, `unknown_integration` and `stale_base` (the path has changed since `base`, or `base` is not an integration in the repository).  For any of these records: `removed` (the record was not found and is old enough for retention to have deleted it). For any call: `slow_body` (the request body timed out; nothing was applied, so the request can be retried unchanged). For sequences: `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry).
     pub enum Reason {
         UnknownJob = "unknown_job",
         NotHolder = "not_holder",
@@ -331,7 +331,7 @@ macro_rules! Reason {
 }
 
 AttestationPolicy! {
-    /// The attestation policy for completions. `none` accepts any attestation or none. `required` needs an in-toto Statement, bare or in a DSSE envelope. `signed` needs a Statement in an envelope with a valid signature from one of the caller's unrevoked keys. Later releases may add values.
+    /// The attestation policy for completions. `none` requires no attestation. `required` needs an in-toto Statement, bare or in a DSSE envelope. `signed` needs a Statement in an envelope with a valid signature from one of the caller's unrevoked keys. Later releases may add values.
     pub enum AttestationPolicy {
         None = "none",
         Required = "required",

@@ -24,6 +24,7 @@ export class Operations {
      *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `invalid_argument`: The request has an unknown query parameter.
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
      * - `permission_denied`: The credential lacks the `read` scope.
      */
@@ -45,8 +46,8 @@ export class Operations {
      * or replace its successor's files. It does not extend the lease.
      *
      * Send a file's chunks in order, one at a time. The chunk with `digest` finishes the file, which then never changes. `offset` makes
-     * the call idempotent: bytes before the current end of the file are ignored. The server does not compute the digest; readers compare
-     * it.
+     * the call idempotent: bytes before the current end of the file are ignored. If the digest contradicts the content, the chunk is
+     * rejected and the file stays unfinished.
      *
      * By default, an attempt can store 256 MiB in 1,000 files. The first upload of an attempt deletes the files of earlier attempts.
      *
@@ -203,6 +204,7 @@ export class Operations {
      *
      * @throws NoAnswer when no response arrived; the request may have taken effect
      * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `invalid_argument`: The request has an unknown query parameter.
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
      * - `permission_denied`: The credential lacks the `read` scope or is restricted to specific queues. The audit log covers all queues.
      * - `unavailable`: The database cannot be reached.
@@ -483,7 +485,8 @@ export class Operations {
      * of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same
      * jobs.
      *
-     * Unlike other operations, changeJobs rejects unknown JSON fields, because an ignored filter would change more jobs than intended.
+     * changeJobs rejects unknown fields and query parameters from every client and in both formats, because an ignored filter would change
+     * more jobs than intended.
      *
      * `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
      *
@@ -567,7 +570,8 @@ export class Operations {
      * Cancel a job.
      *
      * Immediately marks a queued or claimed job `cancelled`. The holder's next call is rejected as a lost claim. The call is idempotent:
-     * cancelling a cancelled job returns the job unchanged.
+     * cancelling a cancelled job returns the job unchanged. A claimed job keeps its `concurrency_key` until its worker stops or its lease
+     * expires, unless the queue's `keep_key_after_cancel` is false.
      *
      *
      * If the response is lost, the request is retried automatically.
@@ -636,9 +640,10 @@ export class Operations {
      * Complete a job with an outcome.
      *
      * Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The
-     * attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation,
-     * the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other
-     * queues accept any attestation and report invalid ones in `attestation_faults`.
+     * attestation is stored in the same transaction, so a rejected completion stores nothing. Every queue rejects an in-toto Statement
+     * that names another subject, job, attempt or principal, or whose predicate has the `result` `FAILED` for the outcome `passed`, or
+     * `PASSED` for `failed` (`attestation_mismatch`). An attestation that does not match its media type is rejected if the queue
+     * requires attestations, and is otherwise stored and reported in `attestation_faults`.
      *
      * `fencing_token` makes the call idempotent. Retrying an accepted completion with the same worker, token, outcome and
      * attestation returns the stored job and changes nothing.

@@ -39,6 +39,7 @@ class Operations:
         Raises:
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                invalid_argument: The request has an unknown query parameter.
                 unauthenticated: The credential is invalid, or a required credential is missing.
                 permission_denied: The credential lacks the `read` scope.
         """
@@ -93,8 +94,8 @@ class Operations:
         or replace its successor's files. It does not extend the lease.
 
         Send a file's chunks in order, one at a time. The chunk with `digest` finishes the file, which then never changes. `offset` makes
-        the call idempotent: bytes before the current end of the file are ignored. The server does not compute the digest; readers compare
-        it.
+        the call idempotent: bytes before the current end of the file are ignored. If the digest contradicts the content, the chunk is
+        rejected and the file stays unfinished.
 
         By default, an attempt can store 256 MiB in 1,000 files. The first upload of an attempt deletes the files of earlier attempts.
 
@@ -401,6 +402,7 @@ class Operations:
         Raises:
             NoAnswer: no response arrived; the request may have taken effect.
             AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                invalid_argument: The request has an unknown query parameter.
                 unauthenticated: The credential is invalid, or a required credential is missing.
                 permission_denied: The credential lacks the `read` scope or is restricted to specific queues. The audit log covers all queues.
                 unavailable: The database cannot be reached.
@@ -918,7 +920,8 @@ class Operations:
         of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same
         jobs.
 
-        Unlike other operations, changeJobs rejects unknown JSON fields, because an ignored filter would change more jobs than intended.
+        changeJobs rejects unknown fields and query parameters from every client and in both formats, because an ignored filter would change
+        more jobs than intended.
 
         `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
 
@@ -1056,7 +1059,8 @@ class Operations:
         r"""Cancel a job.
 
         Immediately marks a queued or claimed job `cancelled`. The holder's next call is rejected as a lost claim. The call is idempotent:
-        cancelling a cancelled job returns the job unchanged.
+        cancelling a cancelled job returns the job unchanged. A claimed job keeps its `concurrency_key` until its worker stops or its lease
+        expires, unless the queue's `keep_key_after_cancel` is false.
 
 
         If the response is lost, the request is retried automatically.
@@ -1215,9 +1219,10 @@ class Operations:
         r"""Complete a job with an outcome.
 
         Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The
-        attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation,
-        the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other
-        queues accept any attestation and report invalid ones in `attestation_faults`.
+        attestation is stored in the same transaction, so a rejected completion stores nothing. Every queue rejects an in-toto Statement
+        that names another subject, job, attempt or principal, or whose predicate has the `result` `FAILED` for the outcome `passed`, or
+        `PASSED` for `failed` (`attestation_mismatch`). An attestation that does not match its media type is rejected if the queue
+        requires attestations, and is otherwise stored and reported in `attestation_faults`.
 
         `fencing_token` makes the call idempotent. Retrying an accepted completion with the same worker, token, outcome and
         attestation returns the stored job and changes nothing.
@@ -1234,8 +1239,8 @@ class Operations:
             result: The machine-readable result: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. In Protobuf, this field
                 contains the UTF-8 bytes of the JSON object.
 
-            attestation: The attestation, stored byte for byte in the transaction that completes the job. Its content can cause a rejection only if the
-                queue requires attestations.
+            attestation: The attestation, stored byte for byte in the transaction that completes the job. An in-toto Statement that contradicts the
+                completion is rejected. Other content can cause a rejection only if the queue requires attestations.
 
             log_url: The `http` or `https` URL of the job's log, at most 2048 characters. The server never fetches it.
             fencing_token: The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current,
@@ -1562,7 +1567,8 @@ class Operations:
                 cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
 
             sequence_version: The version of the job's input, 0 to 9007199254740991. A version below the highest of the `sequence_key` is rejected with the
-                reason `superseded`, so a late request cannot cancel newer work. The highest version is kept as long as the sequence's last job.
+                reason `superseded`, so a late request cannot cancel newer work. The highest version is kept until all jobs of the sequence have
+                finished and retention has deleted the last one.
 
             max_delay_seconds: The longest delay in seconds of a series of jobs that replace each other, 1 to 31536000, counted from the first job's
                 enqueueing. Limits `run_at`, so that constant updates cannot postpone the work forever. Requires the `sequence_mode` `replace`.
@@ -1947,7 +1953,9 @@ class Operations:
             job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
             request: a request object, as an alternative to the fields below.
             worker: The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
-            lease_seconds: The new lease duration in seconds from now, 1 to 86400. Defaults to 60.
+            lease_seconds: The new lease duration in seconds from now, 1 to 86400. If omitted, the lease keeps the duration that the claim or a later
+                heartbeat last specified.
+
             progress: Percent complete, 0 to 100. Unchanged if omitted.
             status_message: A human-readable status, at most 4096 characters. Unchanged if omitted.
             fencing_token: The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current,
@@ -2658,7 +2666,9 @@ class Operations:
             holder: The holder label used to acquire the lease, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
             fencing_token: The `fencing_token` returned by acquireLease, 1 to 9007199254740991. A decimal string is also accepted.
 
-            ttl_seconds: Seconds until the lease expires, from when this call is applied, 1 to 86400. Defaults to 60.
+            ttl_seconds: Seconds until the lease expires, from when this call is applied, 1 to 86400. If omitted, the lease keeps the duration that
+                acquireLease or a later renewal last specified.
+
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
@@ -3060,7 +3070,7 @@ class Operations:
 
             keep_key_after_cancel: If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that
                 the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob,
-                although the call is rejected. False for a new queue. Unchanged if omitted.
+                although the call is rejected. True for a new queue. Unchanged if omitted.
 
             fair: If true, claims serve the queue's `concurrency_key` values in turn, and `priority` applies within each key. The jobs without a
                 key share one turn. The first fair queue of a database makes the server build an index. False for a new queue. Unchanged if

@@ -45,7 +45,7 @@ export class ArtifactsApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Stores bytes of a file that the caller\'s attempt has produced. The call is fenced like a heartbeat, so a stale worker cannot add to or replace its successor\'s files. It does not extend the lease.  Send a file\'s chunks in order, one at a time. The chunk with `digest` finishes the file, which then never changes. `offset` makes the call idempotent: bytes before the current end of the file are ignored. The server does not compute the digest; readers compare it.  By default, an attempt can store 256 MiB in 1,000 files. The first upload of an attempt deletes the files of earlier attempts.
+     * Stores bytes of a file that the caller\'s attempt has produced. The call is fenced like a heartbeat, so a stale worker cannot add to or replace its successor\'s files. It does not extend the lease.  Send a file\'s chunks in order, one at a time. The chunk with `digest` finishes the file, which then never changes. `offset` makes the call idempotent: bytes before the current end of the file are ignored. If the digest contradicts the content, the chunk is rejected and the file stays unfinished.  By default, an attempt can store 256 MiB in 1,000 files. The first upload of an attempt deletes the files of earlier attempts.
      * Upload part of an artifact
      */
     async appendJobArtifactRaw(requestParameters, initOverrides) {
@@ -54,7 +54,7 @@ export class ArtifactsApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => AppendJobArtifactResponseFromJSON(jsonValue));
     }
     /**
-     * Stores bytes of a file that the caller\'s attempt has produced. The call is fenced like a heartbeat, so a stale worker cannot add to or replace its successor\'s files. It does not extend the lease.  Send a file\'s chunks in order, one at a time. The chunk with `digest` finishes the file, which then never changes. `offset` makes the call idempotent: bytes before the current end of the file are ignored. The server does not compute the digest; readers compare it.  By default, an attempt can store 256 MiB in 1,000 files. The first upload of an attempt deletes the files of earlier attempts.
+     * Stores bytes of a file that the caller\'s attempt has produced. The call is fenced like a heartbeat, so a stale worker cannot add to or replace its successor\'s files. It does not extend the lease.  Send a file\'s chunks in order, one at a time. The chunk with `digest` finishes the file, which then never changes. `offset` makes the call idempotent: bytes before the current end of the file are ignored. If the digest contradicts the content, the chunk is rejected and the file stays unfinished.  By default, an attempt can store 256 MiB in 1,000 files. The first upload of an attempt deletes the files of earlier attempts.
      * Upload part of an artifact
      */
     async appendJobArtifact(requestParameters, initOverrides) {

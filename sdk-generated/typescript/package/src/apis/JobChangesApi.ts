@@ -84,7 +84,7 @@ export class JobChangesApi extends runtime.BaseAPI {
     }
 
     /**
-     * Starts a background bulk operation on all jobs that match the filters and existed when the request arrived. The call returns immediately; use getJobChange to track progress. With `dry_run`, the jobs are only counted. A bulk operation survives the shutdown of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same jobs.  Unlike other operations, changeJobs rejects unknown JSON fields, because an ignored filter would change more jobs than intended.  `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
+     * Starts a background bulk operation on all jobs that match the filters and existed when the request arrived. The call returns immediately; use getJobChange to track progress. With `dry_run`, the jobs are only counted. A bulk operation survives the shutdown of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same jobs.  changeJobs rejects unknown fields and query parameters from every client and in both formats, because an ignored filter would change more jobs than intended.  `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
      * Cancel, retry, release or move jobs in bulk
      */
     async changeJobsRaw(requestParameters: ChangeJobsOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<JobChange>> {
@@ -95,7 +95,7 @@ export class JobChangesApi extends runtime.BaseAPI {
     }
 
     /**
-     * Starts a background bulk operation on all jobs that match the filters and existed when the request arrived. The call returns immediately; use getJobChange to track progress. With `dry_run`, the jobs are only counted. A bulk operation survives the shutdown of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same jobs.  Unlike other operations, changeJobs rejects unknown JSON fields, because an ignored filter would change more jobs than intended.  `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
+     * Starts a background bulk operation on all jobs that match the filters and existed when the request arrived. The call returns immediately; use getJobChange to track progress. With `dry_run`, the jobs are only counted. A bulk operation survives the shutdown of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same jobs.  changeJobs rejects unknown fields and query parameters from every client and in both formats, because an ignored filter would change more jobs than intended.  `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
      * Cancel, retry, release or move jobs in bulk
      */
     async changeJobs(requestParameters: ChangeJobsOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<JobChange> {

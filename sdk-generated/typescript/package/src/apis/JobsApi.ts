@@ -494,7 +494,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Immediately marks a queued or claimed job `cancelled`. The holder\'s next call is rejected as a lost claim. The call is idempotent: cancelling a cancelled job returns the job unchanged.
+     * Immediately marks a queued or claimed job `cancelled`. The holder\'s next call is rejected as a lost claim. The call is idempotent: cancelling a cancelled job returns the job unchanged. A claimed job keeps its `concurrency_key` until its worker stops or its lease expires, unless the queue\'s `keep_key_after_cancel` is false.
      * Cancel a job
      */
     async cancelJobRaw(requestParameters: CancelJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>> {
@@ -505,7 +505,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Immediately marks a queued or claimed job `cancelled`. The holder\'s next call is rejected as a lost claim. The call is idempotent: cancelling a cancelled job returns the job unchanged.
+     * Immediately marks a queued or claimed job `cancelled`. The holder\'s next call is rejected as a lost claim. The call is idempotent: cancelling a cancelled job returns the job unchanged. A claimed job keeps its `concurrency_key` until its worker stops or its lease expires, unless the queue\'s `keep_key_after_cancel` is false.
      * Cancel a job
      */
     async cancelJob(requestParameters: CancelJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job> {
@@ -616,7 +616,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation, the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other queues accept any attestation and report invalid ones in `attestation_faults`.  `fencing_token` makes the call idempotent. Retrying an accepted completion with the same worker, token, outcome and attestation returns the stored job and changes nothing.
+     * Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The attestation is stored in the same transaction, so a rejected completion stores nothing. Every queue rejects an in-toto Statement that names another subject, job, attempt or principal, or whose predicate has the `result` `FAILED` for the outcome `passed`, or `PASSED` for `failed` (`attestation_mismatch`). An attestation that does not match its media type is rejected if the queue requires attestations, and is otherwise stored and reported in `attestation_faults`.  `fencing_token` makes the call idempotent. Retrying an accepted completion with the same worker, token, outcome and attestation returns the stored job and changes nothing.
      * Complete a job with an outcome
      */
     async completeJobRaw(requestParameters: CompleteJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>> {
@@ -627,7 +627,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation, the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other queues accept any attestation and report invalid ones in `attestation_faults`.  `fencing_token` makes the call idempotent. Retrying an accepted completion with the same worker, token, outcome and attestation returns the stored job and changes nothing.
+     * Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The attestation is stored in the same transaction, so a rejected completion stores nothing. Every queue rejects an in-toto Statement that names another subject, job, attempt or principal, or whose predicate has the `result` `FAILED` for the outcome `passed`, or `PASSED` for `failed` (`attestation_mismatch`). An attestation that does not match its media type is rejected if the queue requires attestations, and is otherwise stored and reported in `attestation_faults`.  `fencing_token` makes the call idempotent. Retrying an accepted completion with the same worker, token, outcome and attestation returns the stored job and changes nothing.
      * Complete a job with an outcome
      */
     async completeJob(requestParameters: CompleteJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job> {

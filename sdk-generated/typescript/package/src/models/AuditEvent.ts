@@ -91,7 +91,7 @@ export interface AuditEvent {
     /**
      * Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For
      * `job_completed`, the attestation's defects as AttestationFaults kinds, for example
-     * `attestation_faults=other_job,other_subject`. For `job_enqueued`, the job's `subject`, as `subject=gitCommit:<hex>`.
+     * `attestation_faults=malformed`. For `job_enqueued`, the job's `subject`, as `subject=gitCommit:<hex>`.
      * For `job_step_saved`, the step, as `step=export revision=0 children=3`.
      *
      */

@@ -51,8 +51,8 @@ export interface CompleteJobRequest {
      */
     result?: { [key: string]: any; };
     /**
-     * The attestation, stored byte for byte in the transaction that completes the job. Its content can cause a rejection only if the
-     * queue requires attestations.
+     * The attestation, stored byte for byte in the transaction that completes the job. An in-toto Statement that contradicts the
+     * completion is rejected. Other content can cause a rejection only if the queue requires attestations.
      *
      */
     attestation?: Attestation;

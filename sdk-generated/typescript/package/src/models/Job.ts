@@ -47,6 +47,7 @@ export interface Job {
      * How many times the job has been claimed, 0 to 4294967295. Each claim increments the value and it never decreases, so it is the
      * claim's fencing token. After a restore from backup, it continues above all previously issued values if the operator has advanced
      * it far enough with `agwp-server restored`.
+     * After a database failover, the next claim can raise it by a million or more.
      *
      */
     attempts: number | bigint;

@@ -52,7 +52,8 @@ export interface Problem {
      *
      * For completions by the holder: `attestation_required` (a required in-toto Statement is missing),
      * `attestation_unsigned` (the queue requires a signature), `attestation_invalid` (no signature verifies with the caller's keys)
-     * and `attestation_mismatch` (a required attestation names another subject, job, attempt or principal).
+     * and `attestation_mismatch` (a Statement names another subject, job, attempt or principal, or its result contradicts the
+     * outcome).
      *
      * For file leases and integrations: `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call
      * is waiting for one), `not_holder` (no lease of the caller covers the path), `stale_fencing_token` (the token does not match the

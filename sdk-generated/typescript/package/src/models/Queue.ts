@@ -63,7 +63,7 @@ export interface Queue {
      */
     unfencedCalls?: Array<UnfencedCalls>;
     /**
-     * The attestation policy for completions. `none` accepts any attestation or none. `required` needs an in-toto Statement, bare or
+     * The attestation policy for completions. `none` requires no attestation. `required` needs an in-toto Statement, bare or
      * in a DSSE envelope. `signed` needs a Statement in an envelope with a valid signature from one of the caller's unrevoked keys.
      * Later releases may add values.
      *
@@ -78,8 +78,8 @@ export interface Queue {
     attestationFaults?: Array<AttestationFaults>;
     /**
      * The retention period for succeeded jobs, in seconds. After this period, jobs are deleted with their attestations, except jobs
-     * that validate an integration. Absent if not set by updateQueue. The server's `--retain-succeeded` then applies, and without that
-     * option the jobs are kept indefinitely.
+     * that an integration, a parent, an unfinished dependent or an unfinished sequence needs. Absent if not set by updateQueue. The
+     * server's `--retain-succeeded` then applies, and without that option the jobs are kept indefinitely.
      *
      */
     retainSucceededSeconds?: number;
@@ -149,8 +149,8 @@ export interface Queue {
      */
     timeoutSeconds?: number;
     /**
-     * True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Absent
-     * if false.
+     * True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Treat
+     * an absent value as false.
      *
      */
     keepKeyAfterCancel?: boolean;

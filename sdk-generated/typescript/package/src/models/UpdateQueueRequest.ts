@@ -130,7 +130,7 @@ export interface UpdateQueueRequest {
     /**
      * If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that
      * the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob,
-     * although the call is rejected. False for a new queue. Unchanged if omitted.
+     * although the call is rejected. True for a new queue. Unchanged if omitted.
      *
      */
     keepKeyAfterCancel?: boolean;

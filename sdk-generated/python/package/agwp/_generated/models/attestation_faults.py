@@ -18,9 +18,8 @@ class AttestationFaults(Answer):
     kind: Annotated[str, Field(strict=True)]
     r"""Why a queue that requires attestations would reject the attestation: `malformed` (it does not match its media type),
     `over_limit` (it exceeds a parsing limit; see Attestation), `not_a_statement` (another media type, or a DSSE envelope or
-    Sigstore bundle with other content), `old_statement` (a Statement v0.1, only in stored counts), or `other_job`,
-    `other_principal`, `other_subject` or `other_attempt` (that value does not match the completion). A completion with several
-    defects is counted under each.
+    Sigstore bundle with other content). These occur only in counts that an earlier release stored: `old_statement` (a Statement
+    v0.1), and `other_job`, `other_principal`, `other_subject` or `other_attempt` (that value did not match the completion).
     Later releases may add values.
 
     """

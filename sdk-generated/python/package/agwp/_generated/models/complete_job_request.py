@@ -27,8 +27,8 @@ class CompleteJobRequest(Message):
 
     """
     attestation: Optional[Attestation] = None
-    r"""The attestation, stored byte for byte in the transaction that completes the job. Its content can cause a rejection only if the
-    queue requires attestations.
+    r"""The attestation, stored byte for byte in the transaction that completes the job. An in-toto Statement that contradicts the
+    completion is rejected. Other content can cause a rejection only if the queue requires attestations.
 
     """
     log_url: Optional[Annotated[str, Field(strict=True, max_length=2048, pattern=r"^https?:\/\/\S+$")]] = None

@@ -119,7 +119,8 @@ class EnqueueJobRequest(Message):
     """
     sequence_version: Optional[Annotated[int, Field(strict=True, ge=0, le=9007199254740991)]] = None
     r"""The version of the job's input, 0 to 9007199254740991. A version below the highest of the `sequence_key` is rejected with the
-    reason `superseded`, so a late request cannot cancel newer work. The highest version is kept as long as the sequence's last job.
+    reason `superseded`, so a late request cannot cancel newer work. The highest version is kept until all jobs of the sequence have
+    finished and retention has deleted the last one.
 
     """
     max_delay_seconds: Optional[Annotated[int, Field(strict=True, ge=1, le=31536000)]] = None

@@ -13,7 +13,9 @@ class HeartbeatJobRequest(Message):
     r"""The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
     """
     lease_seconds: Optional[Annotated[int, Field(strict=True, ge=1, le=86400)]] = None
-    r"""The new lease duration in seconds from now, 1 to 86400. Defaults to 60.
+    r"""The new lease duration in seconds from now, 1 to 86400. If omitted, the lease keeps the duration that the claim or a later
+    heartbeat last specified.
+
     """
     progress: Optional[Annotated[int, Field(strict=True, ge=0, le=100)]] = None
     r"""Percent complete, 0 to 100. Unchanged if omitted.

@@ -37,7 +37,7 @@ class Queue(Answer):
 
     """
     attestation: Optional[Annotated[str, Field(strict=True)]] = None
-    r"""The attestation policy for completions. `none` accepts any attestation or none. `required` needs an in-toto Statement, bare or
+    r"""The attestation policy for completions. `none` requires no attestation. `required` needs an in-toto Statement, bare or
     in a DSSE envelope. `signed` needs a Statement in an envelope with a valid signature from one of the caller's unrevoked keys.
     Later releases may add values.
 
@@ -50,8 +50,8 @@ class Queue(Answer):
     """
     retain_succeeded_seconds: Optional[Annotated[int, Field(strict=True)]] = None
     r"""The retention period for succeeded jobs, in seconds. After this period, jobs are deleted with their attestations, except jobs
-    that validate an integration. Absent if not set by updateQueue. The server's `--retain-succeeded` then applies, and without that
-    option the jobs are kept indefinitely.
+    that an integration, a parent, an unfinished dependent or an unfinished sequence needs. Absent if not set by updateQueue. The
+    server's `--retain-succeeded` then applies, and without that option the jobs are kept indefinitely.
 
     """
     retain_dead_seconds: Optional[Annotated[int, Field(strict=True)]] = None
@@ -106,8 +106,8 @@ class Queue(Answer):
     r"""How many seconds each attempt may run, for jobs without their own timeout. Absent if not set.
     """
     keep_key_after_cancel: Optional[StrictBool] = None
-    r"""True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Absent
-    if false.
+    r"""True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Treat
+    an absent value as false.
 
     """
     fair: Optional[StrictBool] = None

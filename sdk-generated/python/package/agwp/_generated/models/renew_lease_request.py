@@ -17,5 +17,7 @@ class RenewLeaseRequest(Message):
 
     """
     ttl_seconds: Optional[Annotated[int, Field(strict=True, ge=1, le=86400)]] = None
-    r"""Seconds until the lease expires, from when this call is applied, 1 to 86400. Defaults to 60.
+    r"""Seconds until the lease expires, from when this call is applied, 1 to 86400. If omitted, the lease keeps the duration that
+    acquireLease or a later renewal last specified.
+
     """

@@ -104,7 +104,7 @@ class UpdateQueueRequest(Message):
     keep_key_after_cancel: Optional[StrictBool] = None
     r"""If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that
     the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob,
-    although the call is rejected. False for a new queue. Unchanged if omitted.
+    although the call is rejected. True for a new queue. Unchanged if omitted.
 
     """
     fair: Optional[StrictBool] = None

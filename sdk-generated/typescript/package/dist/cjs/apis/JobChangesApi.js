@@ -72,7 +72,7 @@ class JobChangesApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Starts a background bulk operation on all jobs that match the filters and existed when the request arrived. The call returns immediately; use getJobChange to track progress. With `dry_run`, the jobs are only counted. A bulk operation survives the shutdown of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same jobs.  Unlike other operations, changeJobs rejects unknown JSON fields, because an ignored filter would change more jobs than intended.  `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
+     * Starts a background bulk operation on all jobs that match the filters and existed when the request arrived. The call returns immediately; use getJobChange to track progress. With `dry_run`, the jobs are only counted. A bulk operation survives the shutdown of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same jobs.  changeJobs rejects unknown fields and query parameters from every client and in both formats, because an ignored filter would change more jobs than intended.  `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
      * Cancel, retry, release or move jobs in bulk
      */
     async changeJobsRaw(requestParameters, initOverrides) {
@@ -81,7 +81,7 @@ class JobChangesApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => (0, JobChange_js_1.JobChangeFromJSON)(jsonValue));
     }
     /**
-     * Starts a background bulk operation on all jobs that match the filters and existed when the request arrived. The call returns immediately; use getJobChange to track progress. With `dry_run`, the jobs are only counted. A bulk operation survives the shutdown of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same jobs.  Unlike other operations, changeJobs rejects unknown JSON fields, because an ignored filter would change more jobs than intended.  `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
+     * Starts a background bulk operation on all jobs that match the filters and existed when the request arrived. The call returns immediately; use getJobChange to track progress. With `dry_run`, the jobs are only counted. A bulk operation survives the shutdown of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same jobs.  changeJobs rejects unknown fields and query parameters from every client and in both formats, because an ignored filter would change more jobs than intended.  `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
      * Cancel, retry, release or move jobs in bulk
      */
     async changeJobs(requestParameters, initOverrides) {

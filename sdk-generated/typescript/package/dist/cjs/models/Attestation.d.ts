@@ -4,7 +4,7 @@
  * A signed or unsigned statement of what was validated. If the queue requires attestations, it must be an in-toto Statement v1 or
  * v0.1: bare, in a DSSE envelope or in a Sigstore bundle. It must then be strict UTF-8 JSON without duplicate keys, nested at most 32
  * levels deep, with 1 to 64 subjects that each have a digest. An envelope needs 1 to 8 signatures, with a `keyid` of at most 256
- * characters. Other queues accept any bytes.
+ * characters. Other queues accept any bytes, except a Statement that contradicts the completion.
  *
  * @export
  * @interface Attestation

@@ -11,7 +11,9 @@ export interface HeartbeatJobRequest {
      */
     worker: string;
     /**
-     * The new lease duration in seconds from now, 1 to 86400. Defaults to 60.
+     * The new lease duration in seconds from now, 1 to 86400. If omitted, the lease keeps the duration that the claim or a later
+     * heartbeat last specified.
+     *
      */
     leaseSeconds?: number;
     /**

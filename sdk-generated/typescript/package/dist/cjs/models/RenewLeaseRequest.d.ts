@@ -16,7 +16,9 @@ export interface RenewLeaseRequest {
      */
     fencingToken: number | bigint;
     /**
-     * Seconds until the lease expires, from when this call is applied, 1 to 86400. Defaults to 60.
+     * Seconds until the lease expires, from when this call is applied, 1 to 86400. If omitted, the lease keeps the duration that
+     * acquireLease or a later renewal last specified.
+     *
      */
     ttlSeconds?: number;
 }

@@ -16,6 +16,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
+   * - `invalid_argument`:
    * - `unauthenticated`:
    * - `permission_denied`:
    */
@@ -26,7 +27,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Upload part of an artifact.
    *
-   * Stores bytes of a file that the caller's attempt has produced. The call is fenced like a heartbeat, so a stale worker cannot add to or replace its successor's files. It does not extend the lease.  Send a file's chunks in order, one at a time. The chunk with `digest` finishes the file, which then never changes. `offset` makes the call idempotent: bytes before the current end of the file are ignored. The server does not compute the digest; readers compare it.  By default, an attempt can store 256 MiB in 1,000 files. The first upload of an attempt deletes the files of earlier attempts.
+   * Stores bytes of a file that the caller's attempt has produced. The call is fenced like a heartbeat, so a stale worker cannot add to or replace its successor's files. It does not extend the lease.  Send a file's chunks in order, one at a time. The chunk with `digest` finishes the file, which then never changes. `offset` makes the call idempotent: bytes before the current end of the file are ignored. If the digest contradicts the content, the chunk is rejected and the file stays unfinished.  By default, an attempt can store 256 MiB in 1,000 files. The first upload of an attempt deletes the files of earlier attempts.
    *
    * If the response is lost, the request is retried automatically.
    *
@@ -174,6 +175,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
+   * - `invalid_argument`:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `unavailable`:
@@ -388,7 +390,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Cancel, retry, release or move jobs in bulk.
    *
-   * Starts a background bulk operation on all jobs that match the filters and existed when the request arrived. The call returns immediately; use getJobChange to track progress. With `dry_run`, the jobs are only counted. A bulk operation survives the shutdown of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same jobs.  Unlike other operations, changeJobs rejects unknown JSON fields, because an ignored filter would change more jobs than intended.  `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
+   * Starts a background bulk operation on all jobs that match the filters and existed when the request arrived. The call returns immediately; use getJobChange to track progress. With `dry_run`, the jobs are only counted. A bulk operation survives the shutdown of the server that started it. Bulk operations run concurrently, so wait for one to finish before you start another on the same jobs.  changeJobs rejects unknown fields and query parameters from every client and in both formats, because an ignored filter would change more jobs than intended.  `request_id` makes the call idempotent. A retry by the same principal with the same ID returns the original bulk operation.
    *
    * If the response is lost, the request is retried only if it sets `request_id`.
    *
@@ -463,7 +465,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Cancel a job.
    *
-   * Immediately marks a queued or claimed job `cancelled`. The holder's next call is rejected as a lost claim. The call is idempotent: cancelling a cancelled job returns the job unchanged.
+   * Immediately marks a queued or claimed job `cancelled`. The holder's next call is rejected as a lost claim. The call is idempotent: cancelling a cancelled job returns the job unchanged. A claimed job keeps its `concurrency_key` until its worker stops or its lease expires, unless the queue's `keep_key_after_cancel` is false.
    *
    * If the response is lost, the request is retried automatically.
    *
@@ -514,7 +516,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Complete a job with an outcome.
    *
-   * Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The attestation is stored in the same transaction, so a rejected completion stores nothing. If the queue requires an attestation, the server rejects one that does not match its media type or that describes something else (`attestation_mismatch`). Other queues accept any attestation and report invalid ones in `attestation_faults`.  `fencing_token` makes the call idempotent. Retrying an accepted completion with the same worker, token, outcome and attestation returns the stored job and changes nothing.
+   * Marks the job `succeeded`, which means that the validation ran to completion. `outcome` records whether it passed or failed. The attestation is stored in the same transaction, so a rejected completion stores nothing. Every queue rejects an in-toto Statement that names another subject, job, attempt or principal, or whose predicate has the `result` `FAILED` for the outcome `passed`, or `PASSED` for `failed` (`attestation_mismatch`). An attestation that does not match its media type is rejected if the queue requires attestations, and is otherwise stored and reported in `attestation_faults`.  `fencing_token` makes the call idempotent. Retrying an accepted completion with the same worker, token, outcome and attestation returns the stored job and changes nothing.
    *
    * If the response is lost, the request is retried only if it sets `fencing_token`.
    *
@@ -523,7 +525,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param outcome The validation outcome, `passed` or `failed`.
    * @param summary A human-readable summary of the outcome, at most 4096 characters.
    * @param result The machine-readable result: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
-   * @param attestation The attestation, stored byte for byte in the transaction that completes the job. Its content can cause a rejection only if the queue requires attestations.
+   * @param attestation The attestation, stored byte for byte in the transaction that completes the job. An in-toto Statement that contradicts the completion is rejected. Other content can cause a rejection only if the queue requires attestations.
    * @param logUrl The `http` or `https` URL of the job's log, at most 2048 characters. The server never fetches it.
    * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `failed_precondition` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
    * @param claimNext If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If `next_job` is absent, call claimJob.
@@ -645,7 +647,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`, unique within a batch. For 24 hours, the same principal and ID return the original job in its current state, even if it has finished. The other fields, except `traceparent`, must be the same.
    * @param sequenceKey The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing. `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.
    * @param sequenceMode What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries, whether they pass or not. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
-   * @param sequenceVersion The version of the job's input, 0 to 9007199254740991. A version below the highest of the `sequence_key` is rejected with the reason `superseded`, so a late request cannot cancel newer work. The highest version is kept as long as the sequence's last job.
+   * @param sequenceVersion The version of the job's input, 0 to 9007199254740991. A version below the highest of the `sequence_key` is rejected with the reason `superseded`, so a late request cannot cancel newer work. The highest version is kept until all jobs of the sequence have finished and retention has deleted the last one.
    * @param maxDelaySeconds The longest delay in seconds of a series of jobs that replace each other, 1 to 31536000, counted from the first job's enqueueing. Limits `run_at`, so that constant updates cannot postpone the work forever. Requires the `sequence_mode` `replace`.
    * @param startBy The deadline for the first claim, by the database clock, in the years 1 to 9999. Within a second after it, a job that was never claimed becomes `dead` with the reason `not_started`. Must not be before `run_at`.
    * @param delaySeconds How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot be combined with it.
@@ -800,7 +802,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    *
    * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param worker The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
-   * @param leaseSeconds The new lease duration in seconds from now, 1 to 86400. Defaults to 60.
+   * @param leaseSeconds The new lease duration in seconds from now, 1 to 86400. If omitted, the lease keeps the duration that the claim or a later heartbeat last specified.
    * @param progress Percent complete, 0 to 100. Unchanged if omitted.
    * @param statusMessage A human-readable status, at most 4096 characters. Unchanged if omitted.
    * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
@@ -1112,7 +1114,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param leaseId The `lease_id` returned by acquireLease, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param holder The holder label used to acquire the lease, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
    * @param fencingToken The `fencing_token` returned by acquireLease, 1 to 9007199254740991. A decimal string is also accepted.
-   * @param ttlSeconds Seconds until the lease expires, from when this call is applied, 1 to 86400. Defaults to 60.
+   * @param ttlSeconds Seconds until the lease expires, from when this call is applied, 1 to 86400. If omitted, the lease keeps the duration that acquireLease or a later renewal last specified.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
@@ -1272,7 +1274,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param deadLetterQueue Another queue that receives a copy of each job that becomes `dead`, at most 128 characters of `A-Z a-z 0-9 . _ : -`. An empty string means none. The copy has the same payload, priority, subject, labels and trace, and refers to the original in `dead_letter_of`. The original remains and can be retried. A copy that dies is not copied again. Setting this field also requires the `enqueue` scope. Unchanged if omitted.
    * @param retryJitterPercent The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. Initially 50. Unchanged if omitted.
    * @param timeoutSeconds How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to jobs that are enqueued from now on. 0 removes the default. Unchanged if omitted.
-   * @param keepKeyAfterCancel If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob, although the call is rejected. False for a new queue. Unchanged if omitted.
+   * @param keepKeyAfterCancel If true, a job that is cancelled while claimed keeps its `concurrency_key` until its lease expires or its worker stops, so that the next job with that key does not overlap it. A worker reports that it has stopped with completeJob, failJob or releaseJob, although the call is rejected. True for a new queue. Unchanged if omitted.
    * @param fair If true, claims serve the queue's `concurrency_key` values in turn, and `priority` applies within each key. The jobs without a key share one turn. The first fair queue of a database makes the server build an index. False for a new queue. Unchanged if omitted.
    * @param rateLimitPerKey The maximum number of jobs with the same `concurrency_key` claimed in any window of `rate_limit_per_key_period_seconds`, 1 to 10000, or 0 for unlimited. Requires a `fair` queue. Unchanged if omitted.
    * @param rateLimitPerKeyPeriodSeconds The length of the `rate_limit_per_key` window in seconds, 1 to 86400. Initially 1. Unchanged if omitted.

@@ -33,7 +33,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  *
  * @param principal The principal of the caller.
  * @param worker The worker label in the completions.
- * @param kind Why a queue that requires attestations would reject the attestation: `malformed` (it does not match its media type), `over_limit` (it exceeds a parsing limit; see Attestation), `not_a_statement` (another media type, or a DSSE envelope or Sigstore bundle with other content), `old_statement` (a Statement v0.1, only in stored counts), or `other_job`, `other_principal`, `other_subject` or `other_attempt` (that value does not match the completion). A completion with several defects is counted under each. Later releases may add values.
+ * @param kind Why a queue that requires attestations would reject the attestation: `malformed` (it does not match its media type), `over_limit` (it exceeds a parsing limit; see Attestation), `not_a_statement` (another media type, or a DSSE envelope or Sigstore bundle with other content). These occur only in counts that an earlier release stored: `old_statement` (a Statement v0.1), and `other_job`, `other_principal`, `other_subject` or `other_attempt` (that value did not match the completion). Later releases may add values.
  * @param completions How many completions had this defect. A retried completion counts once, and rejected completions are not counted.
  * @param lastAt The time of the most recent occurrence, by the database clock.
  */
@@ -51,7 +51,7 @@ data class AttestationFaults (
     @get:JsonProperty("worker")
     val worker: kotlin.String,
 
-    /* Why a queue that requires attestations would reject the attestation: `malformed` (it does not match its media type), `over_limit` (it exceeds a parsing limit; see Attestation), `not_a_statement` (another media type, or a DSSE envelope or Sigstore bundle with other content), `old_statement` (a Statement v0.1, only in stored counts), or `other_job`, `other_principal`, `other_subject` or `other_attempt` (that value does not match the completion). A completion with several defects is counted under each. Later releases may add values.  */
+    /* Why a queue that requires attestations would reject the attestation: `malformed` (it does not match its media type), `over_limit` (it exceeds a parsing limit; see Attestation), `not_a_statement` (another media type, or a DSSE envelope or Sigstore bundle with other content). These occur only in counts that an earlier release stored: `old_statement` (a Statement v0.1), and `other_job`, `other_principal`, `other_subject` or `other_attempt` (that value did not match the completion). Later releases may add values.  */
     @param:JsonProperty("kind")
     @get:JsonProperty("kind")
     val kind: kotlin.String,

@@ -49,7 +49,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param resultDigest For `job_completed`, the SHA-256 of the stored result JSON, as `sha256:<hex>`. For `job_step_saved`, that of the step's value. Absent if there is no result or value.
  * @param attestationDigest For `job_completed` and `completion_refused`, the SHA-256 of the attestation, as `sha256:<hex>`. Absent if there is no attestation.
  * @param subject The ID of the token, key, lease or integration that was changed. Not used for jobs and queues.
- * @param detail Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For `job_completed`, the attestation's defects as AttestationFaults kinds, for example `attestation_faults=other_job,other_subject`. For `job_enqueued`, the job's `subject`, as `subject=gitCommit:<hex>`. For `job_step_saved`, the step, as `step=export revision=0 children=3`.
+ * @param detail Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For `job_completed`, the attestation's defects as AttestationFaults kinds, for example `attestation_faults=malformed`. For `job_enqueued`, the job's `subject`, as `subject=gitCommit:<hex>`. For `job_step_saved`, the step, as `step=export revision=0 children=3`.
  * @param requestId The `X-Request-Id` of the request that made the change. Absent if no request caused the change.
  */
 
@@ -146,7 +146,7 @@ data class AuditEvent (
     @get:JsonProperty("subject")
     val subject: kotlin.String? = null,
 
-    /* Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For `job_completed`, the attestation's defects as AttestationFaults kinds, for example `attestation_faults=other_job,other_subject`. For `job_enqueued`, the job's `subject`, as `subject=gitCommit:<hex>`. For `job_step_saved`, the step, as `step=export revision=0 children=3`.  */
+    /* Details that no other field covers, if any. For `queue_updated`, the new settings. For a token or key, its owner. For `job_completed`, the attestation's defects as AttestationFaults kinds, for example `attestation_faults=malformed`. For `job_enqueued`, the job's `subject`, as `subject=gitCommit:<hex>`. For `job_step_saved`, the step, as `step=export revision=0 children=3`.  */
     @param:JsonProperty("detail")
     @get:JsonProperty("detail")
     val detail: kotlin.String? = null,

@@ -39,7 +39,7 @@ import com.fasterxml.jackson.annotation.JsonValue
  * @param outcome The validation outcome, `passed` or `failed`.
  * @param summary A human-readable summary of the outcome, at most 4096 characters.
  * @param result The machine-readable result: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
- * @param attestation The attestation, stored byte for byte in the transaction that completes the job. Its content can cause a rejection only if the queue requires attestations.
+ * @param attestation The attestation, stored byte for byte in the transaction that completes the job. An in-toto Statement that contradicts the completion is rejected. Other content can cause a rejection only if the queue requires attestations.
  * @param logUrl The `http` or `https` URL of the job's log, at most 2048 characters. The server never fetches it.
  * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `failed_precondition` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
  * @param claimNext If the call is applied, also claims a job for the same worker in the same transaction and returns it as `next_job`. If `next_job` is absent, call claimJob.
@@ -68,7 +68,7 @@ data class CompleteJobRequest (
     @get:JsonProperty("result")
     val result: kotlin.collections.Map<kotlin.String, kotlin.Any>? = null,
 
-    /* The attestation, stored byte for byte in the transaction that completes the job. Its content can cause a rejection only if the queue requires attestations.  */
+    /* The attestation, stored byte for byte in the transaction that completes the job. An in-toto Statement that contradicts the completion is rejected. Other content can cause a rejection only if the queue requires attestations.  */
     @param:JsonProperty("attestation")
     @get:JsonProperty("attestation")
     val attestation: Attestation? = null,

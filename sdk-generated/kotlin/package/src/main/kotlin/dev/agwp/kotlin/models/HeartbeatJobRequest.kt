@@ -32,7 +32,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * A heartbeat from the job's holder.
  *
  * @param worker The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
- * @param leaseSeconds The new lease duration in seconds from now, 1 to 86400. Defaults to 60.
+ * @param leaseSeconds The new lease duration in seconds from now, 1 to 86400. If omitted, the lease keeps the duration that the claim or a later heartbeat last specified.
  * @param progress Percent complete, 0 to 100. Unchanged if omitted.
  * @param statusMessage A human-readable status, at most 4096 characters. Unchanged if omitted.
  * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. If the token is omitted or 0, only the holder's name is checked, or the call returns `failed_precondition` if tokens are required. A decimal string is also accepted.
@@ -47,7 +47,7 @@ data class HeartbeatJobRequest (
     @get:JsonProperty("worker")
     val worker: kotlin.String,
 
-    /* The new lease duration in seconds from now, 1 to 86400. Defaults to 60. */
+    /* The new lease duration in seconds from now, 1 to 86400. If omitted, the lease keeps the duration that the claim or a later heartbeat last specified.  */
     @param:JsonProperty("lease_seconds")
     @get:JsonProperty("lease_seconds")
     val leaseSeconds: kotlin.Int? = null,

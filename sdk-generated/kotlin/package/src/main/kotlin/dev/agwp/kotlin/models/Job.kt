@@ -36,7 +36,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param queue The queue that contains the job.
  * @param state The job state. A `queued` job is waiting to be claimed, and a `claimed` job has a holder. The finished states are `succeeded` (a worker completed the job; see `outcome`), `dead` (attempts are exhausted, or a failure was terminal) and `cancelled`. Later releases may add values.
  * @param priority The priority, -2147483648 to 2147483647. Jobs with a higher priority are claimed first.
- * @param attempts How many times the job has been claimed, 0 to 4294967295. Each claim increments the value and it never decreases, so it is the claim's fencing token. After a restore from backup, it continues above all previously issued values if the operator has advanced it far enough with `agwp-server restored`.
+ * @param attempts How many times the job has been claimed, 0 to 4294967295. Each claim increments the value and it never decreases, so it is the claim's fencing token. After a restore from backup, it continues above all previously issued values if the operator has advanced it far enough with `agwp-server restored`. After a database failover, the next claim can raise it by a million or more.
  * @param maxAttempts How many attempts are allowed before the job becomes `dead`. Released claims do not count.
  * @param runAt The earliest time at which the job can be claimed. A retry updates this time.
  * @param createdAt When the job was enqueued.
@@ -109,7 +109,7 @@ data class Job (
     @get:JsonProperty("priority")
     val priority: kotlin.Int,
 
-    /* How many times the job has been claimed, 0 to 4294967295. Each claim increments the value and it never decreases, so it is the claim's fencing token. After a restore from backup, it continues above all previously issued values if the operator has advanced it far enough with `agwp-server restored`.  */
+    /* How many times the job has been claimed, 0 to 4294967295. Each claim increments the value and it never decreases, so it is the claim's fencing token. After a restore from backup, it continues above all previously issued values if the operator has advanced it far enough with `agwp-server restored`. After a database failover, the next claim can raise it by a million or more.  */
     @param:JsonProperty("attempts")
     @get:JsonProperty("attempts")
     val attempts: kotlin.Long,

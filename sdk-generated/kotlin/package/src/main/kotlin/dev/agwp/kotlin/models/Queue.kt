@@ -40,9 +40,9 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param oldestClaimableAgeSeconds Seconds since the oldest claimable job became claimable. Absent when no job in the queue is claimable. Jobs in a paused queue count as claimable here.
  * @param requireFencing True if holders of this queue's jobs must send a `fencing_token`. A server started with `--require-fencing` requires tokens on every queue, regardless of this setting.
  * @param unfencedCalls The workers that called heartbeat, complete, fail or release on this queue without a fencing token. Such calls are rejected when tokens are required. Lists the 1000 most recent entries from the last 30 days, newest first. Absent if empty, and in listQueues.
- * @param attestation The attestation policy for completions. `none` accepts any attestation or none. `required` needs an in-toto Statement, bare or in a DSSE envelope. `signed` needs a Statement in an envelope with a valid signature from one of the caller's unrevoked keys. Later releases may add values.
+ * @param attestation The attestation policy for completions. `none` requires no attestation. `required` needs an in-toto Statement, bare or in a DSSE envelope. `signed` needs a Statement in an envelope with a valid signature from one of the caller's unrevoked keys. Later releases may add values.
  * @param attestationFaults The workers whose attestations were accepted but would be rejected if this queue required attestations, with the cause. Lists the 1000 most recent entries from the last 30 days, newest first. Completions without an attestation are not included. Absent if empty, and in listQueues.
- * @param retainSucceededSeconds The retention period for succeeded jobs, in seconds. After this period, jobs are deleted with their attestations, except jobs that validate an integration. Absent if not set by updateQueue. The server's `--retain-succeeded` then applies, and without that option the jobs are kept indefinitely.
+ * @param retainSucceededSeconds The retention period for succeeded jobs, in seconds. After this period, jobs are deleted with their attestations, except jobs that an integration, a parent, an unfinished dependent or an unfinished sequence needs. Absent if not set by updateQueue. The server's `--retain-succeeded` then applies, and without that option the jobs are kept indefinitely.
  * @param retainDeadSeconds The retention period for `dead` jobs, in seconds; see `retain_succeeded_seconds`. Absent if not set by updateQueue, in which case the server's `--retain-dead` applies.
  * @param retainCancelledSeconds The retention period for cancelled jobs, in seconds; see `retain_succeeded_seconds`. Absent if not set by updateQueue, in which case the server's `--retain-cancelled` applies.
  * @param retainAttestationsSeconds The retention period for attestations, in seconds after the job finishes, independent of job retention. Absent if not set by updateQueue. The server's `--retain-attestations` then applies, and without that option attestations are kept as long as their jobs.
@@ -57,7 +57,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param deadLetterQueue The queue that receives a copy of each job that becomes `dead`. Absent if not set.
  * @param retryJitterPercent The maximum percentage by which the retry delay after a failure is randomly shortened. If absent, the value is 50.
  * @param timeoutSeconds How many seconds each attempt may run, for jobs without their own timeout. Absent if not set.
- * @param keepKeyAfterCancel True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Absent if false.
+ * @param keepKeyAfterCancel True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Treat an absent value as false.
  * @param fair True if the queue serves its concurrency keys in turn; see UpdateQueueRequest. Absent if false.
  * @param rateLimitPerKey How many jobs with the same `concurrency_key` can be claimed in any window of `rate_limit_per_key_period_seconds`. Absent if unlimited.
  * @param rateLimitPerKeyPeriodSeconds The length of the `rate_limit_per_key` window in seconds. Absent if the queue has no such limit.
@@ -98,7 +98,7 @@ data class Queue (
     @get:JsonProperty("unfenced_calls")
     val unfencedCalls: kotlin.collections.List<UnfencedCalls>? = null,
 
-    /* The attestation policy for completions. `none` accepts any attestation or none. `required` needs an in-toto Statement, bare or in a DSSE envelope. `signed` needs a Statement in an envelope with a valid signature from one of the caller's unrevoked keys. Later releases may add values.  */
+    /* The attestation policy for completions. `none` requires no attestation. `required` needs an in-toto Statement, bare or in a DSSE envelope. `signed` needs a Statement in an envelope with a valid signature from one of the caller's unrevoked keys. Later releases may add values.  */
     @param:JsonProperty("attestation")
     @get:JsonProperty("attestation")
     val attestation: kotlin.String? = null,
@@ -108,7 +108,7 @@ data class Queue (
     @get:JsonProperty("attestation_faults")
     val attestationFaults: kotlin.collections.List<AttestationFaults>? = null,
 
-    /* The retention period for succeeded jobs, in seconds. After this period, jobs are deleted with their attestations, except jobs that validate an integration. Absent if not set by updateQueue. The server's `--retain-succeeded` then applies, and without that option the jobs are kept indefinitely.  */
+    /* The retention period for succeeded jobs, in seconds. After this period, jobs are deleted with their attestations, except jobs that an integration, a parent, an unfinished dependent or an unfinished sequence needs. Absent if not set by updateQueue. The server's `--retain-succeeded` then applies, and without that option the jobs are kept indefinitely.  */
     @param:JsonProperty("retain_succeeded_seconds")
     @get:JsonProperty("retain_succeeded_seconds")
     val retainSucceededSeconds: kotlin.Int? = null,
@@ -183,7 +183,7 @@ data class Queue (
     @get:JsonProperty("timeout_seconds")
     val timeoutSeconds: kotlin.Int? = null,
 
-    /* True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Absent if false.  */
+    /* True if a job that is cancelled while claimed keeps its `concurrency_key` until its worker stops; see UpdateQueueRequest. Treat an absent value as false.  */
     @param:JsonProperty("keep_key_after_cancel")
     @get:JsonProperty("keep_key_after_cancel")
     val keepKeyAfterCancel: kotlin.Boolean? = null,

@@ -33,7 +33,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  *
  * @param holder The holder label used to acquire the lease, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
  * @param fencingToken The `fencing_token` returned by acquireLease, 1 to 9007199254740991. A decimal string is also accepted.
- * @param ttlSeconds Seconds until the lease expires, from when this call is applied, 1 to 86400. Defaults to 60.
+ * @param ttlSeconds Seconds until the lease expires, from when this call is applied, 1 to 86400. If omitted, the lease keeps the duration that acquireLease or a later renewal last specified.
  */
 
 
@@ -49,7 +49,7 @@ data class RenewLeaseRequest (
     @get:JsonProperty("fencing_token")
     val fencingToken: kotlin.Long,
 
-    /* Seconds until the lease expires, from when this call is applied, 1 to 86400. Defaults to 60. */
+    /* Seconds until the lease expires, from when this call is applied, 1 to 86400. If omitted, the lease keeps the duration that acquireLease or a later renewal last specified.  */
     @param:JsonProperty("ttl_seconds")
     @get:JsonProperty("ttl_seconds")
     val ttlSeconds: kotlin.Int? = null
