@@ -9,6 +9,7 @@ import dev.agwp.sdk.Outcome;
 import dev.agwp.sdk.worker.process.OutputDigest;
 import dev.agwp.sdk.worker.process.OutputTail;
 import dev.agwp.sdk.worker.process.ProcessTree;
+import dev.agwp.sdk.worker.process.RedactingStream;
 import dev.agwp.sdk.worker.process.Secrets;
 import dev.agwp.sdk.worker.process.Utf8Environment;
 import java.io.IOException;
@@ -99,7 +100,10 @@ final class CommandHandler implements JobHandler {
       // The processes that held the output open are gone. What a command prints while it is stopped belongs in its log too.
       reader.join(READ_TO_END_MS);
     }
-    return outcome(job, new CommandRun(command, startedAt, finishedAt, status, status == PASSED, logDigest.finish(), warnings, Map.of()),
+    // An unsigned statement contains the command line. A signed one has only its digest, which must be that of the real command.
+    List<String> secrets = output.maskedValues(variables.values(), maskedValues).get();
+    List<String> attested = key != null ? command : command.stream().map(argument -> RedactingStream.mask(argument, secrets)).toList();
+    return outcome(job, new CommandRun(attested, startedAt, finishedAt, status, status == PASSED, logDigest.finish(), warnings, Map.of()),
         summary(status, tail.text()));
   }
 

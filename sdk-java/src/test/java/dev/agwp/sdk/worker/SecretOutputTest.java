@@ -2,6 +2,7 @@ package dev.agwp.sdk.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
@@ -60,6 +61,18 @@ final class SecretOutputTest {
   }
 
   @Test
+  void unsigned_statement_has_the_command_without_its_secrets() throws IOException {
+    String jobId = client.enqueueJob(new EnqueueJobRequest().queue(queue).subjectDigest("sha256:" + "ab".repeat(32))).getJobId();
+    ProcessBuilder worker = worker("--", "true", "postgres://app:db-password@db/shop", "cloud-key-value");
+    worker.environment().put("AWS_SECRET_ACCESS_KEY", "cloud-key-value");
+
+    Command.run(worker).orThrow();
+
+    assertThat(new ObjectMapper().readTree(client.getAttestation(jobId)).at("/predicate/configuration/0/content").binaryValue()).asString()
+        .isEqualTo("[\"true\",\"postgres://app:***@db/shop\",\"***\"]");
+  }
+
+  @Test
   void no_log_keeps_output_out_of_the_error_message() {
     String jobId = client.enqueueJob(new EnqueueJobRequest().queue(queue)).getJobId();
 
@@ -95,6 +108,18 @@ final class SecretOutputTest {
     assertThat(job.getResult().toString()).doesNotContain("printed");
     assertThat(client.getJobLog(job.getJobId()).getSize()).isZero();
     assertThat(attestation(job)).doesNotContain("report.xml");
+  }
+
+  @Test
+  void unsigned_statement_has_the_command_without_its_secrets() throws IOException {
+    String jobId = client.enqueueJob(new EnqueueJobRequest().queue(queue).subjectDigest("sha256:" + "ab".repeat(32))).getJobId();
+    ProcessBuilder worker = worker("--", "true", "postgres://app:db-password@db/shop", "cloud-key-value");
+    worker.environment().put("AWS_SECRET_ACCESS_KEY", "cloud-key-value");
+
+    Command.run(worker).orThrow();
+
+    assertThat(new ObjectMapper().readTree(client.getAttestation(jobId)).at("/predicate/configuration/0/content").binaryValue()).asString()
+        .isEqualTo("[\"true\",\"postgres://app:***@db/shop\",\"***\"]");
   }
 
   @Test

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
     name = "restored",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Advances fencing tokens after a restore from backup, or a failover that may have lost writes. Run it once, with all servers "
+    description = "Advances fencing tokens after a restore, a copy or a major upgrade of the database. Run it once, with all servers "
         + "stopped, so that new tokens exceed those the database has lost. All claims and file leases end, and claimed jobs are queued again.",
     footer = {
         "",
