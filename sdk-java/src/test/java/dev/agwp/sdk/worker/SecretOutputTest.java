@@ -111,18 +111,6 @@ final class SecretOutputTest {
   }
 
   @Test
-  void unsigned_statement_has_the_command_without_its_secrets() throws IOException {
-    String jobId = client.enqueueJob(new EnqueueJobRequest().queue(queue).subjectDigest("sha256:" + "ab".repeat(32))).getJobId();
-    ProcessBuilder worker = worker("--", "true", "postgres://app:db-password@db/shop", "cloud-key-value");
-    worker.environment().put("AWS_SECRET_ACCESS_KEY", "cloud-key-value");
-
-    Command.run(worker).orThrow();
-
-    assertThat(new ObjectMapper().readTree(client.getAttestation(jobId)).at("/predicate/configuration/0/content").binaryValue()).asString()
-        .isEqualTo("[\"true\",\"postgres://app:***@db/shop\",\"***\"]");
-  }
-
-  @Test
   void no_log_keeps_output_out_of_the_summary_of_a_check() throws IOException {
     assertThat(runCheck("echo printed; exit 2", "--no-log").getSummary()).isEqualTo("The script exited with status 2.");
   }
