@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
@@ -107,6 +108,8 @@ final class GateTest {
     assertThat(jobs()).hasSize(3);
 
     Gate rerun = gate(CHAIN, "--rerun-failed");
+    // The gate reruns one check at a time, so a check that finished before its turn would run once more.
+    rerun.awaitOutput("Rerunning unit.");
     pass("unit", "pack");
 
     assertThat(rerun.status()).isZero();
@@ -344,7 +347,7 @@ final class GateTest {
 
   private record Gate(StringWriter out, StringWriter err, CompletableFuture<Integer> exit) {
     int status() {
-      return exit.join();
+      return exit.orTimeout(3, TimeUnit.MINUTES).join();
     }
 
     void awaitOutput(String text) {
