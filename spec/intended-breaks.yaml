@@ -76,6 +76,17 @@
     contract:
       - 'default-changed HeartbeatJobRequest.lease_seconds: 60 -> *'
       - 'default-changed RenewLeaseRequest.ttl_seconds: 60 -> *'
+    replay:
+      - '*heartbeatJob*: body*.lease_expires_at was "${time+60}", is "*'
+      - '*renewLease*: body.expires_at was "${time+60}", is "*'
+
+- reason: Cancelling freed a concurrency key while the old handler still ran.
+  changelog: >-
+    `keep_key_after_cancel` defaults to true, also on existing queues. To free a cancelled job's concurrency key immediately, set it to false.
+  findings:
+    matrix:
+      - 'fields of getQueue: [keep_key_after_cancel] besides what a plain call shows, and not []'
+      - 'fields of listQueues: [queues.keep_key_after_cancel] besides what a plain call shows, and not []'
 
 - reason: A file was served with a digest that it did not have.
   changelog: >-
