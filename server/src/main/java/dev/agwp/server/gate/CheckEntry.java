@@ -163,7 +163,9 @@ final class CheckEntry {
     } else {
       String source = (document.lostExclamationMark(at) ? "! " : "") + document.sourceText(at);
       boolean isExplicitNull = value.isNull() && (source.isEmpty() || source.equals("~"));
-      if (!isExplicitNull && !value.asText().equals(source)) {
+      // A number such as 1.5e-7 changes only the case of its exponent.
+      boolean isUnchanged = value.isNumber() ? value.asText().equalsIgnoreCase(source) : value.asText().equals(source);
+      if (!isExplicitNull && !isUnchanged) {
         throw document.error(at, "YAML would change the payload value " + source + " to " + value.asText() + "; quote it to keep its text, or write "
             + value.asText());
       }

@@ -57,6 +57,11 @@ final class ChecksFileTest {
         .isEqualTo(Sha256.of("{\"a\":{\"queue\":\"q\"},\"b\":{\"payload\":{\"go\":1.2},\"queue\":\"q\"}}".getBytes(UTF_8)));
   }
 
+  @Test
+  void number_in_scientific_notation_is_accepted() {
+    assertThat(read("checks: {a: {queue: q, payload: {rate: 1.5e-7}}}").checks().get(0).payload()).hasToString("{\"rate\":1.5E-7}");
+  }
+
   @ParameterizedTest
   @CsvSource({"01234, 1234", "1234e56, 1.234E+59", "0x1F, 31", "0o17, 15", "+49, 49", ".5, 0.5", "True, true", "NULL, null", "! rg x, rg x"})
   void payload_value_that_yaml_would_change_is_rejected(String source, String changed) {
