@@ -8,4 +8,5 @@ checks:
     run: cd spec && contract-diff lint
   api-compat:
     after: [api-style]
-    run: contract-diff spec/released/1.10.0/openapi.yaml spec/openapi.yaml
+    # Changes in behaviour need spec/intended-breaks.yaml, so `mvn verify` judges them.
+    run: contract-diff spec/released/1.10.0/openapi.yaml spec/openapi.yaml --breaks wire-only,generated-source
