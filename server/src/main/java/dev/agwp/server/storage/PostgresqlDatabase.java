@@ -12,6 +12,7 @@ import dev.agwp.server.storage.postgresql.LibpqUrl;
 import dev.agwp.server.storage.postgresql.LockWaits;
 import dev.agwp.server.storage.postgresql.PostgresSessions;
 import dev.agwp.server.storage.postgresql.PostgresUrl;
+import jakarta.annotation.Nullable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -35,6 +36,7 @@ final class PostgresqlDatabase extends PooledDatabase {
   private final Bulkhead longReads;
   private final HangingCommits hangingCommits = new HangingCommits();
   /** Null for commands, which issue no fencing tokens. */
+  @Nullable
   private volatile PostgresqlIdentity identity;
 
   private PostgresqlDatabase(String url, Tables tables, PoolSize size, PostgresSessions sessions, HikariDataSource pool) {

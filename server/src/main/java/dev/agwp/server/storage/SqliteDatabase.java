@@ -16,12 +16,14 @@ import dev.agwp.server.storage.sqlite.OpenFile;
 import dev.agwp.server.storage.sqlite.PrivateFiles;
 import dev.agwp.server.storage.sqlite.SqliteUrl;
 import dev.agwp.server.storage.sqlite.StatementCache;
+import jakarta.annotation.Nullable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.ibatis.exceptions.PersistenceException;
@@ -45,6 +47,7 @@ final class SqliteDatabase extends PooledDatabase {
   private final DiskReserve reserve;
   private final OpenFile openFile;
   /** Null if the database was opened for reading. */
+  @Nullable
   private HighWaterMark mark;
 
   private SqliteDatabase(String url, Tables tables, HikariDataSource writePool, HikariDataSource readPool) {
@@ -90,6 +93,10 @@ final class SqliteDatabase extends PooledDatabase {
       close();
       throw new CannotOpenDatabase("the database cannot be compared with its high-water mark: " + failed, failed);
     }
+  }
+
+  private HighWaterMark mark() {
+    return Objects.requireNonNull(mark, "the database was opened for reading");
   }
 
   static Database openToRead(String url, Tables tables) {
@@ -140,7 +147,7 @@ final class SqliteDatabase extends PooledDatabase {
       long changesBefore = totalChanges(tx);
       T result = work.apply(tx);
       // Counting an empty transaction would cost an fsync, and counting in a restored file would hide the restore.
-      if (totalChanges(tx) != changesBefore && !mark.isAhead()) {
+      if (totalChanges(tx) != changesBefore && !mark().isAhead()) {
         countCommit(tx);
       }
       return result;
@@ -156,15 +163,15 @@ final class SqliteDatabase extends PooledDatabase {
   }
 
   private void countCommit(Transaction tx) {
-    long commits = tx.mapper(FileMapper.class).countCommit(mark.commits());
-    tx.onCommit(() -> mark.advanceTo(commits));
+    long commits = tx.mapper(FileMapper.class).countCommit(mark().commits());
+    tx.onCommit(() -> mark().advanceTo(commits));
   }
 
   @Override
   public void guardAgainstRestore() {
-    if (mark.isAhead()) {
+    if (mark().isAhead()) {
       throw CannotOpenDatabase.restored(
-          "the database is older than its high-water mark " + mark.file() + ", so it was restored or lost its -wal file");
+          "the database is older than its high-water mark " + mark().file() + ", so it was restored or lost its -wal file");
     }
   }
 

@@ -45,6 +45,8 @@ public final class ProcessTree implements AutoCloseable {
   }
 
   /**
+   * Starts a command with the default time between SIGTERM and SIGKILL.
+   *
    * @param prepare sets the environment, and where input and output go if not to pipes of this process
    * @throws NoSuchFileException when there is no such program
    * @throws IOException when it cannot be started
@@ -54,6 +56,8 @@ public final class ProcessTree implements AutoCloseable {
   }
 
   /**
+   * Starts a command through a launcher.
+   *
    * @param launcher a program, with its arguments, that replaces itself with the command; may be empty
    * @param killGrace the time between SIGTERM and SIGKILL
    */
@@ -166,7 +170,7 @@ public final class ProcessTree implements AutoCloseable {
   }
 
   private static @Nullable String onPath(String program) {
-    for (String folder : System.getenv().getOrDefault("PATH", "/bin:/usr/bin").split(File.pathSeparator)) {
+    for (String folder : System.getenv().getOrDefault("PATH", "/bin:/usr/bin").split(File.pathSeparator, -1)) {
       File file = new File(folder, program);
       if (isProgram(file)) {
         return file.getPath();

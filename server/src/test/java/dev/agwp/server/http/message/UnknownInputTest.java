@@ -98,7 +98,7 @@ final class UnknownInputTest {
   }
 
   static List<String> newer() {
-    String[] parts = CONTRACT.version().split("[.-]");
+    String[] parts = CONTRACT.version().split("[.-]", -1);
     return List.of("10.0.0", parts[0] + "." + (Integer.parseInt(parts[1]) + 1) + ".0-dev.0",
         parts[0] + "." + parts[1] + "." + (Integer.parseInt(parts[2]) + 1));
   }
