@@ -18,9 +18,10 @@ import java.util.regex.Pattern;
  * A checks file and where it came from.
  *
  * @param description names the source for a person
+ * @param isOwn whether the file is the commit's own or is on disk, and not that of another revision
  * @param notes what the user may not expect, such as a difference from the commit's own file
  */
-public record ChecksSource(ChecksFile file, String description, List<String> notes) {
+public record ChecksSource(ChecksFile file, String description, boolean isOwn, List<String> notes) {
   public static final String DEFAULT_PATH = "checks.yaml";
   /** More than 1,000 checks need. It keeps a wrong file from exhausting the heap. */
   private static final int MAX_BYTES = 16 << 20;
@@ -36,7 +37,7 @@ public record ChecksSource(ChecksFile file, String description, List<String> not
     if (argument.isEmpty()) {
       byte[] own = blob(commit.id(), DEFAULT_PATH).orElseThrow(() -> new InvalidInputException("Commit " + commit.abbreviated() + " has no "
           + DEFAULT_PATH + ", or is not in this repository. Create the file with agwp init and commit it, or specify a checks file."));
-      return new ChecksSource(ChecksFile.parse(own, DEFAULT_PATH), DEFAULT_PATH + " of the commit itself", List.of());
+      return new ChecksSource(ChecksFile.parse(own, DEFAULT_PATH), DEFAULT_PATH + " of the commit itself", true, List.of());
     }
     String name = argument.get();
     Matcher inGit = REVISION_AND_PATH.matcher(name);
@@ -47,11 +48,12 @@ public record ChecksSource(ChecksFile file, String description, List<String> not
           revision.flatMap(id -> blob(id, inGit.group(2))).orElseThrow(() -> new InvalidInputException("Cannot read the checks file " + name
               + (revision.isPresent() ? ": the revision has no such file. To introduce a checks file, merge it before you require it."
                   : ": the repository has no such revision. Fetch the revision first; for a file with a colon in its name, write ./" + name)));
-      return of(content, name, name + " (" + revision.orElseThrow().substring(0, 12) + ")", commit, inGit.group(2));
+      return of(content, name, name + " (" + revision.orElseThrow().substring(0, 12) + ")", revision.orElseThrow().equals(commit.id()), commit,
+          inGit.group(2));
     }
     try (InputStream file = new FileInputStream(name)) {
       Path relative = Path.of("").toAbsolutePath().relativize(Path.of(name).toAbsolutePath());
-      return of(file.readNBytes(MAX_BYTES + 1), name, "the file " + name, commit, "./" + relative);
+      return of(file.readNBytes(MAX_BYTES + 1), name, "the file " + name, true, commit, "./" + relative);
     } catch (IOException unreadable) {
       throw new InvalidInputException("Cannot read the checks file: " + unreadable.getMessage());
     }
@@ -81,13 +83,13 @@ public record ChecksSource(ChecksFile file, String description, List<String> not
         || Git.run("--literal-pathspecs", "ls-files", "--error-unmatch", "--", Path.of(file).getName(0).toString()).succeeded();
   }
 
-  private static ChecksSource of(byte[] content, String name, String description, GitCommit commit, String pathInCommit) {
+  private static ChecksSource of(byte[] content, String name, String description, boolean isOwn, GitCommit commit, String pathInCommit) {
     if (content.length > MAX_BYTES) {
       throw new InvalidInputException(name + " exceeds 16 MiB, which is too large for a checks file.");
     }
     boolean differs =
         blob(commit.id(), pathInCommit).or(() -> blob(commit.id(), DEFAULT_PATH)).filter(own -> !lines(own).equals(lines(content))).isPresent();
-    return new ChecksSource(ChecksFile.parse(content, name), description,
+    return new ChecksSource(ChecksFile.parse(content, name), description, isOwn,
         differs ? List.of("The checks come from " + description + ", which differs from the commit's own checks file.") : List.of());
   }
 

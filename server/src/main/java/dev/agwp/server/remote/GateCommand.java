@@ -17,6 +17,7 @@ import dev.agwp.server.gate.GitRemote;
 import dev.agwp.server.gate.JsonReport;
 import dev.agwp.server.gate.JunitReport;
 import dev.agwp.server.gate.MarkdownReport;
+import dev.agwp.server.gate.OwnChecks;
 import dev.agwp.server.gate.ProofNotes;
 import dev.agwp.server.gate.WorkTree;
 import java.io.File;
@@ -112,6 +113,9 @@ final class GateCommand extends RemoteCommand {
     try {
       GitCommit commit = local.isDirty() ? WorkTree.snapshot() : GitCommit.resolve(revision);
       ChecksSource source = server.isEmpty() ? ChecksSource.readLocal(checksFile, commit) : ChecksSource.read(checksFile, commit);
+      if (source.isOwn()) {
+        OwnChecks.validate(source.file(), commit);
+      }
       GateDisplay display = display(source, commit);
       GateRequest request =
           new GateRequest(source.file(), commit, CommitContext.of(commit, revision), attestationDirectory.isPresent() || storesNotes(),

@@ -10,6 +10,7 @@ import dev.agwp.server.gate.GateEvaluation;
 import dev.agwp.server.gate.GateResult;
 import dev.agwp.server.gate.Git;
 import dev.agwp.server.gate.GitCommit;
+import dev.agwp.server.gate.OwnChecks;
 import dev.agwp.server.gate.ProofNotes;
 import dev.agwp.server.gate.Verifier;
 import dev.agwp.server.gate.land.Candidates;
@@ -117,6 +118,7 @@ final class Landing {
     if (problem.isPresent()) {
       return Optional.of(result(LandResult.Status.FAILED, "Not landed: " + problem.get()));
     }
+    OwnChecks.validate(checks(candidate, candidate).file(), candidate);
     String ref = settings.candidatePrefix() + UUID.randomUUID();
     try {
       target.remote().push(candidate.id() + ":" + ref).orThrow("publish the candidate as " + ref);
