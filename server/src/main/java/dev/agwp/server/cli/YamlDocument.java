@@ -40,17 +40,14 @@ import org.yaml.snakeyaml.resolver.Resolver;
 
 /** A YAML file as JSON, with the line of each value. Scalars follow YAML 1.2, so {@code no} is a string, and numbers keep all their digits. */
 public final class YamlDocument {
-  /** Aliases can expand a few lines beyond any memory. */
-  private static final int MAX_VALUES = 1_000_000;
-  private static final int MAX_DEPTH = 100;
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
   private final String file;
-  private final Map<JsonPointer, Integer> lines = new HashMap<>();
-  private final Map<JsonPointer, ScalarNode> scalars = new HashMap<>();
+  /** The keys of both maps are JSON pointers, which need far less memory as strings. */
+  private final Map<String, Integer> lines = new HashMap<>();
+  private final Map<String, ScalarNode> scalars = new HashMap<>();
   /** Scalars that follow a lone exclamation mark, which YAML reads as a tag. */
   private final Set<Node> afterExclamationMark = new HashSet<>();
-  private int values;
   private JsonNode root = JSON.nullNode();
 
   private YamlDocument(String file) {
@@ -80,8 +77,8 @@ public final class YamlDocument {
   public static YamlDocument read(InputStream content, String file) {
     YamlDocument document = new YamlDocument(file);
     LoaderOptions options = new LoaderOptions();
-    options.setMaxAliasesForCollections(MAX_VALUES);
-    options.setNestingDepthLimit(MAX_DEPTH);
+    options.setMaxAliasesForCollections(YamlExpansion.MAX_VALUES);
+    options.setNestingDepthLimit(YamlExpansion.MAX_DEPTH);
     try {
       Node node = new Composer(new ParserImpl(new StreamReader(new UnicodeReader(content)), options), new CoreSchema(), options) {
         @Override
@@ -95,6 +92,7 @@ public final class YamlDocument {
         }
       }.getSingleNode();
       if (node != null) {
+        YamlExpansion.validate(node, document::error);
         document.root = document.convert(node, JsonPointer.empty());
       }
       return document;
@@ -114,10 +112,10 @@ public final class YamlDocument {
   /** Returns {@code FILE:LINE} of the value, or of its nearest ancestor if the file does not have the value. */
   public String location(JsonPointer pointer) {
     JsonPointer nearest = pointer;
-    while (nearest != null && !lines.containsKey(nearest)) {
+    while (nearest != null && !lines.containsKey(nearest.toString())) {
       nearest = nearest.head();
     }
-    return file + ":" + lines.getOrDefault(nearest, 1);
+    return file + ":" + (nearest == null ? 1 : lines.getOrDefault(nearest.toString(), 1));
   }
 
   /** Returns an error that names the value's line. */
@@ -127,17 +125,17 @@ public final class YamlDocument {
 
   /** Returns a scalar as the file spells it, without quotes, or the empty string if the file has no scalar there. */
   public String sourceText(JsonPointer pointer) {
-    return Optional.ofNullable(scalars.get(pointer)).map(ScalarNode::getValue).orElse("");
+    return Optional.ofNullable(scalars.get(pointer.toString())).map(ScalarNode::getValue).orElse("");
   }
 
   /** Returns whether YAML has dropped a leading {@code !} from the scalar, as it does in {@code run: ! grep x}. */
   public boolean lostExclamationMark(JsonPointer pointer) {
-    return afterExclamationMark.contains(scalars.get(pointer));
+    return afterExclamationMark.contains(scalars.get(pointer.toString()));
   }
 
   /** Returns the style of a scalar whose lines YAML joins with spaces, or nothing for any other value. */
   public Optional<ScalarStyle> joinedLines(JsonPointer pointer) {
-    return Optional.ofNullable(scalars.get(pointer)).filter(scalar -> {
+    return Optional.ofNullable(scalars.get(pointer.toString())).filter(scalar -> {
       int lineBreaks = scalar.getEndMark().getLine() - scalar.getStartMark().getLine();
       return switch (scalar.getScalarStyle()) {
         case LITERAL -> false;
@@ -148,10 +146,7 @@ public final class YamlDocument {
   }
 
   private JsonNode convert(Node node, JsonPointer pointer) {
-    lines.putIfAbsent(pointer, line(node));
-    if (node.isTwoStepsConstruction() || ++values > MAX_VALUES) {
-      throw error(node, "an alias contains itself, or the aliases expand to more than " + MAX_VALUES + " values");
-    }
+    lines.putIfAbsent(pointer.toString(), line(node));
     if (node instanceof MappingNode mapping && node.getTag().equals(Tag.MAP)) {
       return object(mapping, pointer);
     }
@@ -161,7 +156,7 @@ public final class YamlDocument {
       return array;
     }
     if (node instanceof ScalarNode scalar) {
-      scalars.putIfAbsent(pointer, scalar);
+      scalars.putIfAbsent(pointer.toString(), scalar);
       return scalar(scalar);
     }
     throw unsupportedTag(node);
@@ -178,7 +173,7 @@ public final class YamlDocument {
           throw error(key, "duplicate key " + key.getValue());
         }
         JsonPointer child = pointer.appendProperty(key.getValue());
-        lines.putIfAbsent(child, line(key));
+        lines.putIfAbsent(child.toString(), line(key));
         object.set(key.getValue(), convert(entry.getValueNode(), child));
       }
     }

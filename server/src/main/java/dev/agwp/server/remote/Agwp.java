@@ -34,7 +34,8 @@ public final class Agwp {
   private Agwp() {}
 
   public static void main(String[] args) {
-    runAndExit(new CommandLine(new Agwp()).setParameterExceptionHandler(Agwp::wrongUsage), args);
+    InternalErrors.handleInCurrentThread();
+    runAndExit(InternalErrors.handleIn(new CommandLine(new Agwp())).setParameterExceptionHandler(Agwp::wrongUsage), args);
   }
 
   public static void runAndExit(CommandLine commandLine, String[] args) {
