@@ -1,6 +1,7 @@
 package dev.agwp.server.gate;
 
 import dev.agwp.server.cli.InvalidInputException;
+import dev.agwp.spec.check.RunSpec;
 
 /** The requirements for a checks file that the commit's author can still fix. A base's file is exempt, because its fix could otherwise never land. */
 public final class OwnChecks {
@@ -13,5 +14,13 @@ public final class OwnChecks {
    */
   public static void validate(ChecksFile file, GitCommit commit) {
     new CommitInputs(commit).validate(file);
+    file.checks().stream().filter(Check::isRun).forEach(check -> rejectIgnoredFailures(file, check));
+  }
+
+  private static void rejectIgnoredFailures(ChecksFile file, Check check) {
+    IgnoredFailures.in(RunSpec.of(check.payload()).script()).stream().findFirst().ifPresent(command -> {
+      throw new InvalidInputException(file.location(check, "run") + ": bash would ignore a failure in line " + command.line()
+          + " of the script of check " + check.name() + ". Use if for a condition, and otherwise write: " + command.text() + " || exit 1");
+    });
   }
 }

@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
@@ -30,8 +29,6 @@ final class RunKeys {
   /** For each try's checkout, grace period and upload. The server's timeout must come after the worker's, which produces a signed result. */
   private static final int MARGIN_SECONDS = 900;
   private static final int MAX_NAME_LENGTH = 128;
-  /** A command with ! or && whose failure bash ignores. Conditions, and lines that handle the failure, are meant that way. */
-  private static final Pattern IGNORED_FAILURE = Pattern.compile("(?!(if|elif|while|until|test|\\[+|\\(\\()\\s|.*\\|\\|)(! .*|[^\"']* && .*)");
 
   private final CheckEntry entry;
   private final YamlDocument document;
@@ -68,11 +65,8 @@ final class RunKeys {
 
   Stream<String> warnings() {
     JsonPointer run = entry.pointer("run");
-    List<String> lines = document.sourceText(run).replace("\\\n", " ").lines().map(String::strip).filter(line -> !line.matches("|#.*")).toList();
-    Stream<String> ignored = lines.stream().limit(Math.max(0, lines.size() - 1)).filter(IGNORED_FAILURE.asMatchPredicate())
-        .map(line -> "bash continues after this line even if it fails, so append || exit 1: " + line);
-    Stream<String> joined = document.joinedLines(run).map(style -> "YAML joins these lines into one command; for several, write run: |").stream();
-    return Stream.concat(ignored, joined).map(warning -> document.location(run) + ": " + warning);
+    return document.joinedLines(run)
+        .map(style -> document.location(run) + ": YAML joins these lines into one command; for several, write run: |").stream();
   }
 
   private String script() {

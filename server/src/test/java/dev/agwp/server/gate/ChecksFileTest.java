@@ -109,19 +109,6 @@ final class ChecksFileTest {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiterString = " => ", textBlock = """
-      ! grep a f~echo next => 1
-      echo first~! grep a f => 0
-      for f in *; do~  ! grep a $f~done => 1
-      cd app && make~make test => 1
-      if a && b; then~  c~fi~[ -e f ] && rm f~a && b => 0
-      ! grep a f || exit 1~echo next => 0
-      """)
-  void a_failure_that_bash_would_ignore_gets_a_warning(String lines, int warnings) {
-    assertThat(read("checks:\n  a:\n    run: |\n      " + lines.replace("~", "\n      ") + "\n").warnings()).hasSize(warnings);
-  }
-
-  @ParameterizedTest
   @CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
       `` => 1: checks must be a mapping
       checks: {} => 1: checks must be a mapping
