@@ -12,13 +12,10 @@ inputs:
   ca-file:
     description: The path of a PEM file with the CA certificates to trust. By default, the CAs that Java trusts.
   checks:
-    description: The path of the checks file.
-    default: checks.yaml
-  base-checks:
     description: >-
-      If true, read the checks file from the base branch of the pull request or merge queue, or else from the default branch, so that a commit
-      cannot weaken its own checks. If false, read the file in the workspace.
-    default: 'false'
+      The path of the checks file, in the commit and in its base: the base branch of the pull request or merge queue, or else the default branch.
+      The commit must pass the base's checks, and its own new or changed ones.
+    default: checks.yaml
   commit:
     description: The commit to check.
     default: HEAD
@@ -89,7 +86,6 @@ runs:
         OIDC_AUDIENCE: ${{ inputs.oidc-audience }}
         CA_FILE: ${{ inputs.ca-file }}
         CHECKS: ${{ inputs.checks }}
-        BASE_CHECKS: ${{ inputs.base-checks }}
         MERGE_QUEUE_BASE: ${{ github.event.merge_group.base_ref }}
         DEFAULT_BRANCH: ${{ github.event.repository.default_branch }}
         COMMIT: ${{ inputs.commit }}
@@ -109,19 +105,14 @@ runs:
         if [ -n "$CA_FILE" ]; then export AGWP_CA_FILE=$CA_FILE; fi
         # git does not search for a repository that another user owns, as in a container job. Naming it works in every version of git.
         if [ -e .git ]; then export GIT_DIR=$PWD/.git GIT_WORK_TREE=$PWD; fi
-        if [ "$BASE_CHECKS" = true ]; then
-          CHECKS=$("$GITHUB_ACTION_PATH/fetch-base" "${GITHUB_BASE_REF:-${MERGE_QUEUE_BASE#refs/heads/}}" "$DEFAULT_BRANCH"):$CHECKS
-        elif [ "$BASE_CHECKS" != false ]; then
-          echo '::error::The input base-checks must be true or false.'
-          exit 2
-        fi
-        options=(--commit "$COMMIT" --timeout "$TIMEOUT" --rerun-failed --markdown "$GITHUB_STEP_SUMMARY")
+        base=$("$GITHUB_ACTION_PATH/fetch-base" "${GITHUB_BASE_REF:-${MERGE_QUEUE_BASE#refs/heads/}}" "$DEFAULT_BRANCH")
+        options=(--base "$base" --commit "$COMMIT" --timeout "$TIMEOUT" --rerun-failed --markdown "$GITHUB_STEP_SUMMARY")
         if [ -n "$OIDC_AUDIENCE" ]; then options+=(--github-oidc-audience "$OIDC_AUDIENCE"); fi
         if [ -n "$ATTESTATIONS" ]; then options+=(--attestations "$ATTESTATIONS"); fi
         if [ -n "$JUNIT" ]; then options+=(--junit "$JUNIT"); fi
         if [ "$SUPERSEDE" = true ] && [ -n "$PULL_REQUEST" ]; then
           # Run numbers count per workflow, so the key includes the workflow.
-          workflow=$(printf '%s\n' "$GITHUB_WORKFLOW" "$GITHUB_JOB" "${CHECKS##*:}" | cksum)
+          workflow=$(printf '%s\n' "$GITHUB_WORKFLOW" "$GITHUB_JOB" "$CHECKS" | cksum)
           options+=(--supersede "github/$GITHUB_REPOSITORY_ID/${workflow%% *}/pull/$PULL_REQUEST" --supersede-version "$GITHUB_RUN_NUMBER")
         elif [ "$SUPERSEDE" != true ] && [ "$SUPERSEDE" != false ]; then
           echo '::error::The input supersede must be true or false.'

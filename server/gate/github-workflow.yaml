@@ -20,8 +20,6 @@ jobs:
         with:
           server: ${{ vars.AGWP_SERVER }}
           token: ${{ secrets.AGWP_TOKEN }}
-          # Merge checks.yaml before this workflow: the checks come from the base branch, so that a pull request cannot weaken them.
-          base-checks: true
           supersede: true
           attestations: attestations
       - if: ${{ !cancelled() }}

@@ -8,8 +8,8 @@ gate:
   before_script:
     - apt-get update && apt-get install -y git
   script:
-    # Merge checks.yaml before this job: the checks come from the target branch, so that a merge request cannot weaken them. A commit of the
-    # default branch has landed, and uses its own.
+    # A merge request must pass the target branch's checks, and its own new or changed ones. A commit of the default branch has landed, and uses
+    # its own.
     - |
       branch=${CI_MERGE_REQUEST_TARGET_BRANCH_NAME:-$CI_DEFAULT_BRANCH}
       base=$CI_COMMIT_SHA
@@ -20,7 +20,7 @@ gate:
     # With exec, agwp receives the signal when the job is cancelled, and cancels the unfinished checks.
     # With the last line, a merge request's newer pipeline cancels the checks of its older ones.
     - >-
-      exec java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar tools/agwp.jar gate "$base:checks.yaml" --commit "$CI_COMMIT_SHA" --timeout 30m
+      exec java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar tools/agwp.jar gate --base "$base" --commit "$CI_COMMIT_SHA" --timeout 30m
       --rerun-failed --junit gate.xml --attestations attestations
       ${CI_MERGE_REQUEST_ID:+--supersede "gitlab/merge-request/$CI_MERGE_REQUEST_ID" --supersede-version "$CI_PIPELINE_IID"}
   artifacts:

@@ -150,7 +150,7 @@ final class GateInCiTest {
       "gitlab | change | CI_MERGE_REQUEST_TARGET_BRANCH_NAME=release/1 | release",
       "gitlab | change | CI_COMMIT_BRANCH=change | main",
       "gitlab | landed | CI_COMMIT_BRANCH=main | landed"})
-  void shallow_clone_runs_the_checks_of_the_base_branch(String service, String commit, String variables, String check) throws IOException {
+  void shallow_clone_runs_base_checks_and_new_ones(String service, String commit, String variables, String check) throws IOException {
     pushBranches();
     // The stale remote-tracking branches of a reused workspace, and a tag that imitates one, must not count.
     shell("""
@@ -167,7 +167,7 @@ final class GateInCiTest {
 
     Command.run(service.equals("github") ? action(RECIPES) : gitlabJob()).orThrow();
 
-    assertThat(directory.resolve("runs")).hasContent(check);
+    assertThat(directory.resolve("runs")).hasContent(commit.equals("landed") ? check : check + "\nchange");
   }
 
   @Test
@@ -182,33 +182,35 @@ final class GateInCiTest {
     event.put("GITHUB_BASE_REF", "other");
     Finished unreachable = Command.run(action(RECIPES));
 
-    assertThat(directory.resolve("runs")).hasContent("main");
+    assertThat(directory.resolve("runs")).hasContent("main\nchange");
     assertThat(shell("git rev-parse --is-shallow-repository")).isEqualTo("false");
     assertThat(unreachable.status()).isEqualTo(2);
     assertThat(unreachable.output()).contains("::error::Cannot fetch other");
   }
 
   @Test
-  void action_reads_the_workspaces_file_by_default_and_rejects_an_unclear_input() throws IOException {
-    pushBranches();
+  void action_reads_its_checks_path_in_both_revisions() throws IOException {
+    shell("""
+        mkdir ci && echo 'checks: {old: {queue: QUEUE, payload: {ratio: 1.50}}}' > ci/gate.yaml && git add ci && git commit -qm old
+        git push -q origin main && sed -i 's/}$/, new: {queue: QUEUE}}/' ci/gate.yaml && git commit -qam new && git push -q origin HEAD:change
+        """.replace("QUEUE", queue));
     startWorker();
-    context.put("inputs.base-checks", recipe("action.yml").at("/inputs/base-checks/default").asText());
-    Command.run(action(RECIPES)).orThrow();
-    context.put("inputs.base-checks", "yes");
+    context.put("inputs.checks", "ci/gate.yaml");
 
-    assertThat(Command.run(action(RECIPES)).output()).contains("must be true or false");
-    assertThat(directory.resolve("runs")).hasContent("change");
+    Command.run(action(RECIPES)).orThrow();
+
+    assertThat(directory.resolve("runs")).hasContent("old\nnew");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"github", "gitlab"})
-  void change_that_first_adds_the_checks_file_is_not_judged_by_it(String service) throws IOException {
-    shell("git rm -q checks.yaml && git commit -qm none && git push -q origin main && git revert --no-edit HEAD");
+  void change_that_first_adds_the_checks_file_runs_its_own_checks(String service) throws IOException {
+    shell("git rm -q checks.yaml && git commit -qm none && git push -q origin main && git revert --no-edit HEAD && git push -q origin HEAD:change");
+    startWorker();
 
-    Finished gate = Command.run(service.equals("github") ? action(RECIPES) : gitlabJob());
+    Command.run(service.equals("github") ? action(RECIPES) : gitlabJob()).orThrow();
 
-    assertThat(gate.status()).isEqualTo(2);
-    assertThat(gate.output()).contains("origin/main:checks.yaml", "merge it before you require it");
+    assertThat(directory.resolve("runs")).hasContent("lint\nunit");
   }
 
   @ParameterizedTest

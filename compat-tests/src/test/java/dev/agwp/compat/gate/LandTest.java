@@ -140,7 +140,8 @@ final class LandTest {
     branch("second", "echo second > shared");
     branch("weakened", "touch left right && echo 'checks: {unit: {run: exit 0}}' > checks.yaml");
     branch("invalid", "echo 'checks: {}' > checks.yaml");
-    branch("stricter", "echo '  lint: {run: test ! -e bad}' >> checks.yaml && touch bad");
+    branch("typo", "echo '  lint: {run: tset ! -e bad}' >> checks.yaml");
+    branch("stricter", "echo '  lint: {run: test ! -e bad}' >> checks.yaml");
 
     assertThat(site.expect(2,
         LAND.replace("worker", "other").replace("agwp", "openssl genpkey -algorithm ed25519 | openssl pkey -pubout > ../other.pub; agwp")
@@ -151,7 +152,9 @@ final class LandTest {
     assertThat(site.expect(1, LAND + "second --json")).contains("\"result\":\"conflict\"", "\"conflicts\":[\"shared\"]");
     assertThat(site.expect(1, LAND + "weakened")).contains("Failed: unit.");
     assertThat(site.expect(1, LAND + "invalid")).contains("checks must be a mapping");
+    assertThat(site.expect(1, LAND + "typo")).contains("Failed: lint.");
     site.expect(0, LAND + "stricter");
+    assertThat(site.shell("git -C ../origin.git notes --ref agwp show main").lines()).hasSize(2);
 
     // Statements for a commit's own, weaker checks prove nothing.
     site.shell("git checkout -q origin/main && git checkout -q weakened checks.yaml && git commit -qm Weaken && git push -q origin HEAD:main");

@@ -35,9 +35,7 @@ public record ChecksSource(ChecksFile file, String description, boolean isOwn, L
    */
   public static ChecksSource read(Optional<String> argument, GitCommit commit) {
     if (argument.isEmpty()) {
-      byte[] own = blob(commit.id(), DEFAULT_PATH).orElseThrow(() -> new InvalidInputException("Commit " + commit.abbreviated() + " has no "
-          + DEFAULT_PATH + ", or is not in this repository. Create the file with agwp init and commit it, or specify a checks file."));
-      return new ChecksSource(ChecksFile.parse(own, DEFAULT_PATH), DEFAULT_PATH + " of the commit itself", true, List.of());
+      return ofCommit(commit, DEFAULT_PATH).orElseThrow(() -> missing(commit, DEFAULT_PATH));
     }
     String name = argument.get();
     Matcher inGit = REVISION_AND_PATH.matcher(name);
@@ -59,6 +57,34 @@ public record ChecksSource(ChecksFile file, String description, boolean isOwn, L
     }
   }
 
+  /** Reads the commit's own file, if it has one. */
+  public static Optional<ChecksSource> ofCommit(GitCommit commit, String path) {
+    return fileIn(commit, path).map(content -> new ChecksSource(parse(content, path), path + " of the commit itself", true, List.of()));
+  }
+
+  /** Reads the base's file, if it has one. */
+  public static Optional<ChecksSource> ofBase(Base base, String path) {
+    String name = base.name() + ":" + path;
+    return fileIn(base.tip(), path)
+        .map(content -> new ChecksSource(parse(content, name), name + " (" + base.tip().abbreviated() + ")", false, List.of()));
+  }
+
+  /** A file that cannot be read, as in a partial clone that is offline, must not count as a missing one. */
+  private static Optional<byte[]> fileIn(GitCommit commit, String path) {
+    Optional<byte[]> content = blob(commit.id(), path);
+    String name = commit.abbreviated() + ":" + path;
+    String root = path.startsWith("./") || path.startsWith("../") ? "--no-full-tree" : "--full-tree";
+    if (content.isEmpty() && !Git.run("ls-tree", root, commit.id(), "--", path).orThrow("read the checks file " + name).isEmpty()) {
+      throw new InvalidInputException("Cannot read the checks file " + name + ": it is not a file, or this clone lacks its content.");
+    }
+    return content;
+  }
+
+  static InvalidInputException missing(GitCommit commit, String path) {
+    return new InvalidInputException(
+        "Commit " + commit.abbreviated() + " has no " + path + ". Create the file with agwp init and commit it, or specify a checks file.");
+  }
+
   /** As {@link #read}, but by default falls back to the work tree's file, so that a new one can be tried before it is committed. */
   public static ChecksSource readLocal(Optional<String> argument, GitCommit commit) {
     if (argument.isEmpty() && blob(commit.id(), DEFAULT_PATH).isEmpty()) {
@@ -69,7 +95,7 @@ public record ChecksSource(ChecksFile file, String description, boolean isOwn, L
   }
 
   /** Git prefers a tag to a branch of the same name, and anyone who can push a tag could then replace the checks. */
-  private static Optional<String> resolve(String revision) {
+  static Optional<String> resolve(String revision) {
     Git.Result found = Git.run(Map.of("LC_ALL", "C"), new byte[0], "-c", "core.warnAmbiguousRefs=true", "rev-parse", "--verify", "--end-of-options",
         revision);
     if (found.succeeded() && found.errors().contains("ambiguous")) {
@@ -84,13 +110,17 @@ public record ChecksSource(ChecksFile file, String description, boolean isOwn, L
   }
 
   private static ChecksSource of(byte[] content, String name, String description, boolean isOwn, GitCommit commit, String pathInCommit) {
+    boolean differs =
+        blob(commit.id(), pathInCommit).or(() -> blob(commit.id(), DEFAULT_PATH)).filter(own -> !lines(own).equals(lines(content))).isPresent();
+    return new ChecksSource(parse(content, name), description, isOwn,
+        differs ? List.of("The checks come from " + description + ", which differs from the commit's own checks file.") : List.of());
+  }
+
+  private static ChecksFile parse(byte[] content, String name) {
     if (content.length > MAX_BYTES) {
       throw new InvalidInputException(name + " exceeds 16 MiB, which is too large for a checks file.");
     }
-    boolean differs =
-        blob(commit.id(), pathInCommit).or(() -> blob(commit.id(), DEFAULT_PATH)).filter(own -> !lines(own).equals(lines(content))).isPresent();
-    return new ChecksSource(ChecksFile.parse(content, name), description, isOwn,
-        differs ? List.of("The checks come from " + description + ", which differs from the commit's own checks file.") : List.of());
+    return ChecksFile.parse(content, name);
   }
 
   private static List<String> lines(byte[] content) {

@@ -1,23 +1,26 @@
 package dev.agwp.server.gate;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
-/** A gate's result as the object that {@code --json} prints. */
-public final class JsonReport {
+/** The parts of the object that {@code --json} prints. */
+final class JsonReport {
   private JsonReport() {}
 
-  /** Returns the report. {@code attestationFiles} has the file that was written for each check. */
-  public static ObjectNode of(GateResult result, Map<String, String> attestationFiles) {
-    ObjectNode report = JsonNodeFactory.instance.objectNode().put("decision", result.decision().label()).put("commit", result.commit().id())
+  static ObjectNode decision(GateResult result) {
+    return JsonNodeFactory.instance.objectNode().put("decision", result.decision().label()).put("commit", result.commit().id())
         .put("label", result.runLabel()).put("dashboard_url", result.dashboardUrl()).put("summary", result.summary());
-    ArrayNode checks = report.putArray("checks");
+  }
+
+  static List<ObjectNode> checks(GateResult result) {
+    List<ObjectNode> checks = new ArrayList<>();
     for (CheckState state : result.checks()) {
-      ObjectNode check = checks.addObject().put("name", state.name()).put("queue", state.check().queue()).put("status", state.status().label());
+      ObjectNode check =
+          JsonNodeFactory.instance.objectNode().put("name", state.name()).put("queue", state.check().queue()).put("status", state.status().label());
       if (state.hasJob()) {
         check.put("job_id", state.jobId()).put("attempts", state.job().path("attempts").asLong());
       }
@@ -38,8 +41,8 @@ public final class JsonReport {
         check.put("flaky", true);
       }
       Optional.ofNullable(result.logTails().get(state.name())).ifPresent(log -> check.put("log_tail", log));
-      Optional.ofNullable(attestationFiles.get(state.name())).ifPresent(file -> check.put("attestation", file));
+      checks.add(check);
     }
-    return report;
+    return checks;
   }
 }

@@ -16,7 +16,12 @@ public final class MarkdownReport {
 
   /** Returns the report, shortened so that it fits behind the bytes that its file already has. */
   public static String of(GateResult result, long existingBytes) {
-    long room = existingBytes < MAX_FILE_BYTES ? MAX_FILE_BYTES - existingBytes : MAX_FILE_BYTES;
+    return of(result, existingBytes, 0);
+  }
+
+  /** As {@link #of(GateResult, long)}, and leaves room for other text. */
+  static String of(GateResult result, long existingBytes, long reservedBytes) {
+    long room = (existingBytes < MAX_FILE_BYTES ? MAX_FILE_BYTES - existingBytes : MAX_FILE_BYTES) - reservedBytes;
     String whole = String.join("", parts(result, result.checks()));
     if (size(whole) <= room) {
       return whole;

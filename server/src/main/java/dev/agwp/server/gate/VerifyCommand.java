@@ -58,8 +58,13 @@ public final class VerifyCommand implements Callable<Integer> {
   private List<String> notesRefs = List.of(ProofNotes.REF, ProofNotes.FETCHED_REF);
 
   @Option(names = "--checks", paramLabel = "FILE",
-      description = "The checks file, or REVISION:PATH for a protected branch's file (default: checks.yaml of the commit, which can weaken it).")
+      description = "Use only this checks file, or REVISION:PATH. With --base, a path in both revisions (default: checks.yaml of the base, and "
+          + "the commit's new or changed checks).")
   private Optional<String> checksFile = Optional.empty();
+
+  @Option(names = "--base", paramLabel = "REVISION",
+      description = "The branch whose checks the commit must pass (default: the pull request's base, or else the default branch).")
+  private Optional<String> base = Optional.empty();
 
   @Option(names = "--commit", paramLabel = "REVISION", defaultValue = "HEAD",
       description = "The commit. A full commit ID needs no git repository (default: ${DEFAULT-VALUE}).")
@@ -88,16 +93,16 @@ public final class VerifyCommand implements Callable<Integer> {
         return audit(notes.get());
       }
       GitCommit commit = GitCommit.resolve(notes.orElse(revision));
-      ChecksSource source = ChecksSource.read(checksFile, commit);
+      RequiredChecks required = RequiredChecks.read(checksFile, base, commit);
+      if (!required.landed() && (checksFile.isEmpty() || base.isPresent())) {
+        required.validateOwn(commit);
+      }
       Verifier verifier = trust.verifier(reuseWithin);
-      source.file().warnings().forEach(this::warn);
-      print("Checks: " + source.description());
-      source.notes().forEach(this::print);
       if (WorkTree.differsFrom(commit, false)) {
         print("The work tree has uncommitted changes, which are not verified.");
       }
       List<Verifier.Candidate> candidates = directory.map(path -> read(verifier, path)).orElseGet(() -> verifier.read(readNotes().lines(commit)));
-      return report(verifier, commit, verifier.verify(source.file().checks(), commit, candidates));
+      return report(verifier, commit, required, candidates);
     } catch (InvalidInputException invalid) {
       command.commandLine().getErr().println(invalid.getMessage());
       return ExitCode.USAGE;
@@ -115,8 +120,9 @@ public final class VerifyCommand implements Callable<Integer> {
 
   private int audit(String range) {
     String[] ends = range.split("\\.\\.", 2);
-    if (ends[0].isEmpty() || !artifacts.isEmpty()) {
-      throw new ParameterException(command.commandLine(), "A range needs a start, such as v1.0..main, and cannot be combined with --artifact");
+    if (ends[0].isEmpty() || !artifacts.isEmpty() || base.isPresent()) {
+      throw new ParameterException(command.commandLine(),
+          "A range needs a start, such as v1.0..main, and cannot be combined with --artifact or --base");
     }
     GitCommit start = GitCommit.resolve(ends[0]);
     List<HistoryAudit.Entry> entries = new HistoryAudit(trust.verifier(reuseWithin), readNotes(), checksFile.orElse(ChecksSource.DEFAULT_PATH))
@@ -132,10 +138,23 @@ public final class VerifyCommand implements Callable<Integer> {
     return unproven == 0 ? ExitCode.OK : NOT_VERIFIED;
   }
 
-  private int report(Verifier verifier, GitCommit commit, List<Verifier.Finding> findings) {
-    int width = findings.stream().mapToInt(finding -> finding.check().name().length()).max().orElseThrow();
-    findings.forEach(finding -> print(verifier, commit, finding, finding.check().name() + " ".repeat(width - finding.check().name().length())));
-    List<String> unverified = new ArrayList<>(findings.stream().filter(Verifier.Finding::isMissingProof).map(each -> each.check().name()).toList());
+  private int report(Verifier verifier, GitCommit commit, RequiredChecks required, List<Verifier.Candidate> candidates) {
+    List<Verifier.Finding> findings = new ArrayList<>();
+    List<String> unverified = new ArrayList<>();
+    for (RequiredChecks.Gate gate : required.toRun()) {
+      gate.source().file().warnings().forEach(this::warn);
+      print("Checks: " + gate.description());
+      gate.source().notes().forEach(this::print);
+      int width = gate.checks().stream().mapToInt(check -> check.name().length()).max().orElseThrow();
+      for (Verifier.Finding finding : verifier.verify(gate.checks(), commit, candidates)) {
+        print(verifier, commit, finding, finding.check().name() + " ".repeat(width - finding.check().name().length()));
+        findings.add(finding);
+        if (finding.isMissingProof()) {
+          unverified.add(gate.qualify(finding.check().name()));
+        }
+      }
+    }
+    required.notRunLines().forEach(this::print);
     for (Path file : artifacts) {
       Optional<String> origin = Verifier.findArtifact(digest(file), findings);
       print(file + origin.map(text -> " is the artifact " + text + ".").orElse(" is not an artifact of a verified check."));
@@ -143,7 +162,8 @@ public final class VerifyCommand implements Callable<Integer> {
         unverified.add(file.toString());
       }
     }
-    String all = findings.stream().anyMatch(finding -> finding.check().optional()) ? "every required check" : "every check";
+    boolean allRequired = required.notRun().isEmpty() && findings.stream().noneMatch(finding -> finding.check().optional());
+    String all = allRequired ? "every check" : "every required check";
     print(unverified.isEmpty() ? "Verified: " + all + " passed for commit " + commit.id() + "."
         : "NOT VERIFIED for commit " + commit.id() + ": " + String.join(", ", unverified));
     return unverified.isEmpty() ? ExitCode.OK : NOT_VERIFIED;

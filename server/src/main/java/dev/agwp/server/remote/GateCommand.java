@@ -9,16 +9,15 @@ import dev.agwp.server.gate.Check;
 import dev.agwp.server.gate.ChecksFile;
 import dev.agwp.server.gate.ChecksSource;
 import dev.agwp.server.gate.CommitContext;
+import dev.agwp.server.gate.CommitResult;
 import dev.agwp.server.gate.GateDisplay;
 import dev.agwp.server.gate.GateEvaluation;
 import dev.agwp.server.gate.GateResult;
 import dev.agwp.server.gate.GitCommit;
 import dev.agwp.server.gate.GitRemote;
-import dev.agwp.server.gate.JsonReport;
 import dev.agwp.server.gate.JunitReport;
-import dev.agwp.server.gate.MarkdownReport;
-import dev.agwp.server.gate.OwnChecks;
 import dev.agwp.server.gate.ProofNotes;
+import dev.agwp.server.gate.RequiredChecks;
 import dev.agwp.server.gate.WorkTree;
 import java.io.File;
 import java.io.FileOutputStream;
@@ -29,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
@@ -49,8 +49,13 @@ final class GateCommand extends RemoteCommand {
   static final int NO_DECISION = 2;
 
   @Parameters(paramLabel = "FILE", arity = "0..1",
-      description = "The checks file, or REVISION:PATH for a protected branch's file (default: checks.yaml of the commit).")
+      description = "Use only this checks file, or REVISION:PATH. With --base, a path in both revisions (default: checks.yaml of the base, and "
+          + "the commit's new or changed checks).")
   private Optional<String> checksFile = Optional.empty();
+
+  @Option(names = "--base", paramLabel = "REVISION",
+      description = "The branch whose checks the commit must pass (default: the pull request's base, or else the default branch).")
+  private Optional<String> base = Optional.empty();
 
   @Option(names = "--commit", paramLabel = "REVISION", defaultValue = "HEAD",
       description = "The commit to check. A full commit ID needs no git repository (default: ${DEFAULT-VALUE}).")
@@ -97,6 +102,9 @@ final class GateCommand extends RemoteCommand {
   @Override
   protected int run() {
     local.validate();
+    if (local.isEnabled() && base.isPresent()) {
+      throw wrong("--base cannot be combined with --local, which runs only the commit's own checks");
+    }
     supersede.validate(command().commandLine());
     return local.isEnabled() ? gate(Optional.empty()) : super.run();
   }
@@ -112,16 +120,15 @@ final class GateCommand extends RemoteCommand {
     int status = NO_DECISION;
     try {
       GitCommit commit = local.isDirty() ? WorkTree.snapshot() : GitCommit.resolve(revision);
-      ChecksSource source = server.isEmpty() ? ChecksSource.readLocal(checksFile, commit) : ChecksSource.read(checksFile, commit);
-      if (source.isOwn()) {
-        OwnChecks.validate(source.file(), commit);
-      }
-      GateDisplay display = display(source, commit);
-      GateRequest request =
-          new GateRequest(source.file(), commit, CommitContext.of(commit, revision), attestationDirectory.isPresent() || storesNotes(),
-              rerunFailed || local.isEnabled(), reuse.maxAge(), junitFile.isPresent(), supersede);
-      try (GateBackend backend = server.isPresent() ? server::get : startLocally(source.file(), display)) {
-        status = plan ? printPlan(GatePlan.of(backend, request)) : decide(backend, request, display, stop);
+      RequiredChecks required =
+          server.isEmpty() ? RequiredChecks.of(ChecksSource.readLocal(checksFile, commit)) : RequiredChecks.read(checksFile, base, commit);
+      required.validateOwn(commit);
+      GateDisplay display = display(required, commit);
+      CommitContext context = CommitContext.of(commit, revision);
+      Function<RequiredChecks.Gate, GateRequest> requests = gate -> new GateRequest(gate, commit, context, savesStatements(),
+          rerunFailed || local.isEnabled(), reuse.maxAge(), junitFile.isPresent(), supersede);
+      try (GateBackend backend = server.isPresent() ? server::get : startLocally(required.gates().get(0).source().file(), display)) {
+        status = plan ? printPlan(GatePlan.of(backend, required, requests), commit) : decide(backend, required, requests, display, stop);
       }
     } catch (InvalidInputException | CallFailed failed) {
       err().println(stop.reason().orElse(failed.getMessage()));
@@ -132,10 +139,15 @@ final class GateCommand extends RemoteCommand {
     return status;
   }
 
-  private GateDisplay display(ChecksSource source, GitCommit commit) {
-    GateDisplay display = display(command(), json, source.file().checks());
-    source.file().warnings().forEach(warning -> display.message("Warning: " + warning));
-    source.notes().forEach(display::message);
+  private GateDisplay display(RequiredChecks required, GitCommit commit) {
+    GateDisplay display = display(command(), json, List.of());
+    for (RequiredChecks.Gate gate : required.toRun()) {
+      gate.source().file().warnings().forEach(warning -> display.message("Warning: " + warning));
+      gate.source().notes().forEach(display::message);
+    }
+    if (required.gates().size() > 1) {
+      display.message("Checks: " + required.gates().get(0).description());
+    }
     if (!local.isDirty() && WorkTree.differsFrom(commit, local.isEnabled())) {
       display.message("The work tree has uncommitted changes, which are not checked." + (local.isEnabled() ? " To include them, add --dirty." : ""));
     }
@@ -157,14 +169,16 @@ final class GateCommand extends RemoteCommand {
     }
   }
 
-  private int printPlan(GatePlan steps) {
-    out().println(json ? Server.text(steps.json()) : steps.text(command().commandLine().getColorScheme().ansi()));
+  private int printPlan(GatePlan steps, GitCommit commit) {
+    out().println(json ? Server.text(steps.json(commit)) : steps.text(command().commandLine().getColorScheme().ansi()));
     return DONE;
   }
 
-  private int decide(GateBackend backend, GateRequest request, GateDisplay display, StopRequest stop) {
+  private int decide(GateBackend backend, RequiredChecks required, Function<RequiredChecks.Gate, GateRequest> requests, GateDisplay display,
+      StopRequest stop) {
     Optional<AttestationDirectory> directory = attestationDirectory.map(AttestationDirectory::new);
-    GateResult result = new GateRun(backend, request, display, stop).run();
+    CommitRun run = new CommitRun(required, checks -> display(command(), json, checks));
+    CommitResult result = run.run(backend, requests, stop);
     stop.disarm();
     Map<String, String> files = Map.of();
     try {
@@ -173,25 +187,29 @@ final class GateCommand extends RemoteCommand {
       result = result.withError("Cannot write the attestation " + unwritable.getMessage() + ".");
     }
     result = storesNotes() ? storeNotes(result) : result;
-    display.finish(result);
-    GateHints.of(result, request.requireStatements()).forEach(display::message);
-    if (!request.rerunFailed() && GateHints.canRerun(result)) {
+    run.finish(result, savesStatements());
+    GateResult last = result.last();
+    if (!rerunFailed && !local.isEnabled() && GateHints.canRerun(last)) {
       display.message("To run these checks again, add --rerun-failed.");
     }
-    backend.dashboardInstructions(result.dashboardUrl()).forEach(display::message);
-    return writeReports(result, files) || result.decision() == GateEvaluation.Decision.FAILED ? result.decision().exitStatus() : NO_DECISION;
+    backend.dashboardInstructions(last.dashboardUrl()).forEach(display::message);
+    return writeReports(result, files) || last.decision() == GateEvaluation.Decision.FAILED ? last.decision().exitStatus() : NO_DECISION;
+  }
+
+  private boolean savesStatements() {
+    return attestationDirectory.isPresent() || storesNotes();
   }
 
   private boolean storesNotes() {
     return notes || notesRemote.isPresent();
   }
 
-  private GateResult storeNotes(GateResult result) {
+  private CommitResult storeNotes(CommitResult result) {
     List<String> lines = ProofNotes.linesOf(result.attestations().values());
     try {
       if (!lines.isEmpty()) {
-        ProofNotes.add(result.commit(), lines);
-        notesRemote.ifPresent(remote -> ProofNotes.publish(new GitRemote(remote), result.commit(), lines));
+        ProofNotes.add(result.last().commit(), lines);
+        notesRemote.ifPresent(remote -> ProofNotes.publish(new GitRemote(remote), result.last().commit(), lines));
       }
       return result;
     } catch (InvalidInputException failed) {
@@ -211,12 +229,12 @@ final class GateCommand extends RemoteCommand {
     return System.console() != null && System.getenv("CI") == null && !"dumb".equals(System.getenv("TERM"));
   }
 
-  private boolean writeReports(GateResult result, Map<String, String> attestationFiles) {
+  private boolean writeReports(CommitResult result, Map<String, String> attestationFiles) {
     if (json) {
-      out().println(Server.text(JsonReport.of(result, attestationFiles)));
+      out().println(Server.text(result.json(attestationFiles)));
     }
-    boolean junit = junitFile.map(file -> write("--junit", file, JunitReport.of(result), false)).orElse(true);
-    boolean markdown = markdownFile.map(file -> write("--markdown", file, MarkdownReport.of(result, file.toFile().length()), true)).orElse(true);
+    boolean junit = junitFile.map(file -> write("--junit", file, JunitReport.of(result.last()), false)).orElse(true);
+    boolean markdown = markdownFile.map(file -> write("--markdown", file, result.markdown(file.toFile().length()), true)).orElse(true);
     return junit && markdown;
   }
 

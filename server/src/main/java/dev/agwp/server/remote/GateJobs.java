@@ -56,13 +56,14 @@ final class GateJobs {
     inputs.validate(request.file());
     this.server = backend.server();
     this.file = request.file();
-    this.gate = new GateDefinition(request.commit(), file.checks(), request.requireStatements(), inputs);
+    this.gate = new GateDefinition(request.commit(), request.gate().checks(), request.requireStatements(), inputs);
     this.records = new RemoteJobRecords(server);
     this.conditionsLabel = Optional.of(backend.conditions()).filter(conditions -> !conditions.isEmpty())
         .map(conditions -> "gate-options=" + Sha256.hex(conditions.getBytes(UTF_8)).substring(0, 32));
     this.reuse = new ResultReuse(server, gate, records, request.reuseWithin(), backend.isUnsandboxed(), conditionsLabel);
     this.supersede = request.supersede();
-    this.id = Sha256.hex((request.commit().id() + " " + file.digest() + backend.conditions()).getBytes(UTF_8)).substring(0, 32);
+    String selection = gate.checks().size() == file.checks().size() ? "" : gate.checks().stream().map(Check::name).sorted().toList().toString();
+    this.id = Sha256.hex((request.commit().id() + " " + file.digest() + selection + backend.conditions()).getBytes(UTF_8)).substring(0, 32);
     this.evaluation = new GateEvaluation(gate, List.of(), Map.of(), records, Instant.EPOCH);
   }
 

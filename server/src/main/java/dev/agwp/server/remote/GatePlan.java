@@ -6,15 +6,18 @@ import dev.agwp.server.gate.Check;
 import dev.agwp.server.gate.CheckState;
 import dev.agwp.server.gate.CheckStatus;
 import dev.agwp.server.gate.GitCommit;
+import dev.agwp.server.gate.RequiredChecks;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Help.Ansi;
 
 /** What {@code agwp gate} would do with each check, and why. Making a plan changes nothing on the server. */
-record GatePlan(GitCommit commit, List<Step> steps) {
+record GatePlan(List<Step> steps) {
   /**
    * One check.
    *
@@ -22,7 +25,17 @@ record GatePlan(GitCommit commit, List<Step> steps) {
    */
   record Step(String name, String action, String reason) {}
 
-  static GatePlan of(GateBackend backend, GateRequest request) {
+  static GatePlan of(GateBackend backend, RequiredChecks required, Function<RequiredChecks.Gate, GateRequest> requests) {
+    List<Step> steps = new ArrayList<>();
+    for (RequiredChecks.Gate gate : required.toRun()) {
+      steps(backend, requests.apply(gate)).forEach(step -> steps.add(new Step(gate.qualify(step.name()), step.action(), step.reason())));
+    }
+    RequiredChecks.Gate own = required.gates().get(required.gates().size() - 1);
+    required.notRun().forEach((check, reason) -> steps.add(new Step(own.qualify(check.name()), "skip", reason)));
+    return new GatePlan(steps);
+  }
+
+  private static List<Step> steps(GateBackend backend, GateRequest request) {
     GateJobs jobs = new GateJobs(backend, request);
     jobs.refresh();
     // Unlike a gate, a plan does not wait for dependencies that pass no artifacts on.
@@ -31,7 +44,7 @@ record GatePlan(GitCommit commit, List<Step> steps) {
       jobs.evaluate();
     }
     Set<String> reruns = request.reruns(jobs.evaluation()).stream().map(CheckState::name).collect(Collectors.toSet());
-    return new GatePlan(request.commit(), jobs.evaluation().checks().stream().map(check -> step(check, jobs, reruns)).toList());
+    return jobs.evaluation().checks().stream().map(check -> step(check, jobs, reruns)).toList();
   }
 
   private static List<Check> readyForLookup(GateJobs jobs) {
@@ -69,7 +82,7 @@ record GatePlan(GitCommit commit, List<Step> steps) {
     return table.text(ansi);
   }
 
-  JsonNode json() {
+  JsonNode json(GitCommit commit) {
     return Server.JSON.createObjectNode().put("commit", commit.id()).set("checks", Server.JSON.valueToTree(steps));
   }
 }

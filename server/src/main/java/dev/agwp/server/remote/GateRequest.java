@@ -5,6 +5,7 @@ import dev.agwp.server.gate.ChecksFile;
 import dev.agwp.server.gate.CommitContext;
 import dev.agwp.server.gate.GateEvaluation;
 import dev.agwp.server.gate.GitCommit;
+import dev.agwp.server.gate.RequiredChecks;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,16 +19,21 @@ import java.util.Optional;
  * @param reuseWithin the maximum age of a reused result; empty to run every check again
  * @param readTests whether the result needs the cases of the checks' JUnit files
  */
-record GateRequest(ChecksFile file, GitCommit commit, CommitContext context, boolean requireStatements, boolean rerunFailed,
+record GateRequest(RequiredChecks.Gate gate, GitCommit commit, CommitContext context, boolean requireStatements, boolean rerunFailed,
     Optional<Duration> reuseWithin, boolean readTests, SupersedeOptions supersede) {
+  ChecksFile file() {
+    return gate.source().file();
+  }
+
   /** Returns the finished checks that must run again, in dependency order. */
-  List<CheckState> reruns(GateEvaluation gate) {
+  List<CheckState> reruns(GateEvaluation evaluation) {
     Map<String, CheckState> reruns = new LinkedHashMap<>();
-    for (CheckState check : gate.checks()) {
+    for (CheckState check : evaluation.checks()) {
       // Without a job for this commit, a producer stands for another result than before, or runs again.
       boolean getsNewArtifacts = check.check().files().receives().stream()
-          .anyMatch(producer -> reruns.containsKey(producer) || (gate.problem(check).isPresent() && !gate.hasOwnJob(producer)));
-      if (check.hasFinishedJob() && (reuseWithin.isEmpty() || check.neverRan() || getsNewArtifacts || (rerunFailed && !gate.isSatisfied(check)))) {
+          .anyMatch(producer -> reruns.containsKey(producer) || (evaluation.problem(check).isPresent() && !evaluation.hasOwnJob(producer)));
+      if (check.hasFinishedJob()
+          && (reuseWithin.isEmpty() || check.neverRan() || getsNewArtifacts || (rerunFailed && !evaluation.isSatisfied(check)))) {
         reruns.put(check.name(), check);
       }
     }

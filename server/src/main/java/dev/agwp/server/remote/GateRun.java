@@ -118,7 +118,7 @@ final class GateRun {
   /** Returns whether the results of the finished checks are complete. */
   private boolean cleanUp() {
     try {
-      if (joined && stop.hasTimedOut() && request.file().checks().stream().anyMatch(Check::isRun)) {
+      if (joined && stop.hasTimedOut() && request.gate().checks().stream().anyMatch(Check::isRun)) {
         display.message("The unfinished checks keep running, because another gate started them.");
       } else {
         jobs.cancelUnfinished();

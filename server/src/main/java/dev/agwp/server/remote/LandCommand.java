@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code agwp land}. */
 @Command(name = "land", exitCodeOnExecutionException = GateCommand.NO_DECISION,
-    description = {"Merges a change into a branch if the result passes that branch's checks.",
+    description = {"Merges a change into a branch if the result passes that branch's checks, and its own new or changed ones.",
         "It waits for its turn, gates the merged commit, verifies the statements, stores them in git notes and pushes. It changes neither your work "
             + "tree nor your index or branches, and never overwrites a commit."},
     footer = {"", "Exit status: 0 landed, 1 a check failed or the change conflicts, 2 no decision."})
@@ -52,7 +52,7 @@ final class LandCommand extends RemoteCommand {
   private Optional<String> message = Optional.empty();
 
   @Option(names = "--checks", paramLabel = "PATH", defaultValue = ChecksSource.DEFAULT_PATH,
-      description = "The path of the checks file in the target branch (default: ${DEFAULT-VALUE}).")
+      description = "The path of the checks file in the target branch and in the change (default: ${DEFAULT-VALUE}).")
   private String checksPath;
 
   @Mixin

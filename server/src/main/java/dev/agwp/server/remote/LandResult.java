@@ -1,9 +1,8 @@
 package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agwp.server.gate.GateResult;
+import dev.agwp.server.gate.CommitResult;
 import dev.agwp.server.gate.GitCommit;
-import dev.agwp.server.gate.JsonReport;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,9 +12,9 @@ import java.util.Optional;
  * How {@code agwp land} ended.
  *
  * @param commit the target's tip after a successful landing
- * @param gate the last gate that ran
+ * @param gate the gates of the last candidate
  */
-record LandResult(Status status, String summary, Optional<GitCommit> commit, List<String> conflicts, Optional<GateResult> gate) {
+record LandResult(Status status, String summary, Optional<GitCommit> commit, List<String> conflicts, Optional<CommitResult> gate) {
   /** The {@code result} in JSON, in lower case. */
   enum Status {
     LANDED(0), ALREADY_LANDED(0), FAILED(1), CONFLICT(1), UNDECIDED(2);
@@ -37,7 +36,7 @@ record LandResult(Status status, String summary, Optional<GitCommit> commit, Lis
             .put("summary", summary);
     commit.ifPresent(tip -> json.put("commit", tip.id()));
     conflicts.forEach(file -> json.withArrayProperty("conflicts").add(file));
-    gate.ifPresent(result -> json.set("gate", JsonReport.of(result, Map.of())));
+    gate.ifPresent(result -> json.set("gate", result.json(Map.of())));
     return json;
   }
 }

@@ -1,17 +1,19 @@
 package dev.agwp.server.remote;
 
 import dev.agwp.server.cli.InvalidInputException;
+import dev.agwp.server.gate.Base;
 import dev.agwp.server.gate.Check;
 import dev.agwp.server.gate.ChecksSource;
 import dev.agwp.server.gate.CommitContext;
 import dev.agwp.server.gate.CommitInputs;
+import dev.agwp.server.gate.CommitResult;
 import dev.agwp.server.gate.GateDisplay;
 import dev.agwp.server.gate.GateEvaluation;
 import dev.agwp.server.gate.GateResult;
 import dev.agwp.server.gate.Git;
 import dev.agwp.server.gate.GitCommit;
-import dev.agwp.server.gate.OwnChecks;
 import dev.agwp.server.gate.ProofNotes;
+import dev.agwp.server.gate.RequiredChecks;
 import dev.agwp.server.gate.Verifier;
 import dev.agwp.server.gate.land.Candidates;
 import dev.agwp.server.gate.land.ConflictException;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Lands one change: waits for its turn, and builds, gates, verifies and pushes a candidate. */
 final class Landing {
@@ -30,7 +33,7 @@ final class Landing {
   /**
    * What to land, where and how.
    *
-   * @param checksPath the checks file's path in the target
+   * @param checksPath the checks file's path in the target and in the candidate
    * @param candidatePrefix the start of the temporary ref's name
    */
   record Settings(Candidates candidates, CommitContext context, TargetBranch target, String checksPath, String candidatePrefix, Verifier verifier,
@@ -42,7 +45,7 @@ final class Landing {
   private final Function<List<Check>, GateDisplay> displays;
   private final GateDisplay messages;
   private final StopRequest stop;
-  private Optional<GateResult> gate = Optional.empty();
+  private Optional<CommitResult> gate = Optional.empty();
 
   Landing(Server server, Settings settings, MergeQueue queue, Function<List<Check>, GateDisplay> displays, StopRequest stop) {
     this.server = server;
@@ -112,13 +115,17 @@ final class Landing {
           .of(new LandResult(LandResult.Status.ALREADY_LANDED, target.name() + " already has the change.", Optional.of(tip), List.of(), gate));
     }
     GitCommit candidate = built.get();
-    ChecksSource checks = checks(tip, candidate);
-    Optional<String> problem = findProblem(candidate, candidate).map(invalid -> "no later change could pass the change's checks file. " + invalid)
-        .or(() -> findProblem(tip, candidate).map(missing -> missing + " First land a checks file that accepts both the old and the new files."));
+    Base base = new Base(target.name(), tip);
+    Optional<String> problem = findProblem(() -> ownChecks(candidate), candidate)
+        .map(invalid -> "no later change could pass the change's checks file. " + invalid);
+    Optional<ChecksSource> baseChecks = ChecksSource.ofBase(base, settings.checksPath());
+    problem = problem.or(() -> baseChecks.flatMap(source -> findProblem(() -> source, candidate))
+        .map(missing -> missing + " First land a checks file that accepts both the old and the new files."));
     if (problem.isPresent()) {
       return Optional.of(result(LandResult.Status.FAILED, "Not landed: " + problem.get()));
     }
-    OwnChecks.validate(checks(candidate, candidate).file(), candidate);
+    RequiredChecks checks = RequiredChecks.of(base, settings.checksPath(), candidate);
+    checks.validateOwn(candidate);
     String ref = settings.candidatePrefix() + UUID.randomUUID();
     try {
       target.remote().push(candidate.id() + ":" + ref).orThrow("publish the candidate as " + ref);
@@ -133,35 +140,35 @@ final class Landing {
     }
   }
 
-  /** Returns why the checks file of {@code source} cannot be run for the candidate. */
-  private Optional<String> findProblem(GitCommit source, GitCommit candidate) {
+  /** Returns why a checks file cannot be run for the candidate. */
+  private Optional<String> findProblem(Supplier<ChecksSource> source, GitCommit candidate) {
     try {
-      new CommitInputs(candidate).validate(checks(source, candidate).file());
+      new CommitInputs(candidate).validate(source.get().file());
       return Optional.empty();
     } catch (InvalidInputException invalid) {
       return Optional.of(String.valueOf(invalid.getMessage()).replaceFirst("\\.?$", "."));
     }
   }
 
-  private ChecksSource checks(GitCommit source, GitCommit candidate) {
-    return ChecksSource.read(Optional.of(source.id() + ":" + settings.checksPath()), candidate);
+  private ChecksSource ownChecks(GitCommit candidate) {
+    return ChecksSource.ofCommit(candidate, settings.checksPath())
+        .orElseThrow(() -> new InvalidInputException("The change has no " + settings.checksPath() + "."));
   }
 
   /** Returns nothing if the candidate is proven. */
-  private Optional<LandResult> gate(ChecksSource checks, GitCommit candidate) {
-    GateDisplay display = displays.apply(checks.file().checks());
-    checks.notes().forEach(display::message);
-    GateRequest request = new GateRequest(checks.file(), candidate, settings.context(), true, true, settings.reuseWithin(), false,
-        new SupersedeOptions());
-    GateResult result = new GateRun(() -> server, request, display, stop).run();
-    gate = Optional.of(result);
-    display.finish(result);
-    GateHints.of(result, false).forEach(display::message);
+  private Optional<LandResult> gate(RequiredChecks checks, GitCommit candidate) {
+    CommitRun run = new CommitRun(checks, displays);
+    CommitResult results = run.run(() -> server,
+        each -> new GateRequest(each, candidate, settings.context(), true, true, settings.reuseWithin(), false, new SupersedeOptions()), stop);
+    gate = Optional.of(results);
+    run.finish(results, false);
+    GateResult result = results.last();
     if (result.decision() != GateEvaluation.Decision.PASSED) {
       return Optional.of(result.decision() == GateEvaluation.Decision.FAILED ? result(LandResult.Status.FAILED, "Not landed: a check failed.")
           : result(LandResult.Status.UNDECIDED, "Not landed: the gate has no decision."));
     }
-    List<String> unproven = settings.verifier().verify(checks.file().checks(), candidate, settings.verifier().read(proof())).stream()
+    List<Verifier.Candidate> statements = settings.verifier().read(proof());
+    List<String> unproven = checks.toRun().stream().flatMap(each -> settings.verifier().verify(each.checks(), candidate, statements).stream())
         .filter(Verifier.Finding::isMissingProof).map(Verifier.Finding::explanation).toList();
     return unproven.isEmpty() ? Optional.empty()
         : Optional.of(result(LandResult.Status.UNDECIDED, "Not landed: the statements are not verified. " + String.join("; ", unproven)));

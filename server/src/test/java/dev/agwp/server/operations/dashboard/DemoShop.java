@@ -83,6 +83,7 @@ final class DemoShop implements AutoCloseable {
         """.formatted(formula));
     git("add", ".");
     git("-c", "user.name=" + author, "-c", "user.email=dev@example.com", "-c", "commit.gpgsign=false", "commit", "-qm", subjectLine);
+    git("update-ref", "refs/remotes/origin/main", "HEAD");
     run(inRepository(Command.java("-cp", System.getProperty("java.class.path"), Agwp.class.getName(), "gate", "--timeout", "3m")), exitStatus);
     return git("rev-parse", "HEAD").strip();
   }
