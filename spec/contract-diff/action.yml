@@ -81,6 +81,7 @@ runs:
         if [ -n "$DOCUMENT" ] && [ -n "$DOCUMENTS" ]; then reject 'Set only one input: document or documents.'; fi
         if [ -n "$BASE_DOCUMENT" ] && [ -z "$DOCUMENT" ]; then reject 'The input base-document needs the input document.'; fi
         if [ "${COMMENT:-false}" != false ] && [ "$COMMENT" != true ]; then reject 'The input comment must be true or false.'; fi
+        export GIT_NO_REPLACE_OBJECTS=1
         # git does not search for a repository that another user owns, as in a container job. Naming it works in every version of git.
         if [ -e .git ]; then export GIT_DIR=$PWD/.git GIT_WORK_TREE=$PWD; fi
         if [ -z "$BASE" ] && [ "$(git cat-file commit HEAD | sed -n 3p)" = "parent $PULL_REQUEST" ]; then

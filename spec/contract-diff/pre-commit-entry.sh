@@ -2,6 +2,7 @@
 # The entry point of .pre-commit-hooks.yaml: pre-commit-entry.sh DOCUMENT [OPTION...].
 # It reads the working tree, because pre-commit stashes unstaged changes during a commit.
 set -eu
+export GIT_NO_REPLACE_OBJECTS=1
 here=$(dirname "$0")
 document=${1:-}
 # pre-commit hides the output of a hook that passes, so a misspelled path must fail.

@@ -3,6 +3,7 @@
 # It runs whatever a commit changes, since parts of the document may be anywhere. Name the document by no link: git follows none in what is staged.
 # contract-diff.yaml and the accepted breaks count as they are in the folder, staged or not.
 document=api/openapi.yaml
+export GIT_NO_REPLACE_OBJECTS=1
 if [ "$(echo "HEAD:$document" | git cat-file --batch-check --follow-symlinks)" != "HEAD:$document missing" ]; then
   # Remove --breaks if you publish generated SDKs, so that breaks of their source also fail.
   java -jar tools/contract-diff.jar "HEAD:$document" ":$document" --breaks old-clients,old-servers,wire-only && exit

@@ -86,6 +86,21 @@ final class CheckoutTest {
     assertThat(JobLogs.read(client, jobId, 1)).isEqualTo(commit + "\n");
   }
 
+  @Test
+  void replacement_ref_does_not_change_the_checkout() throws IOException {
+    String broken = commit("exit 1");
+    String fixed = commit("exit 0");
+    shell("mkdir -p template/objects/info template/refs/replace && echo $PWD/origin/.git/objects > template/objects/info/alternates && echo "
+        + fixed + " > template/refs/replace/" + broken);
+    String jobId = enqueue(broken);
+    ProcessBuilder worker = worker("origin", "--once", "--", "./check");
+    worker.environment().put("GIT_TEMPLATE_DIR", directory.resolve("template").toString());
+
+    Command.run(worker);
+
+    assertThat(client.getJob(jobId).getOutcome()).isEqualTo("failed");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"0", "2"})
   void commit_behind_a_pull_request_ref_is_found_with_either_protocol(String version) throws IOException {

@@ -77,7 +77,8 @@ final class Git {
   }
 
   private int run(OutputStream output, Consumer<ProcessBuilder> prepare, String... arguments) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of("git", "-c", "gc.auto=0"));
+    // Replacement objects would change the commit's content. Unlike GIT_NO_REPLACE_OBJECTS, the setting also applies to submodules.
+    List<String> command = new ArrayList<>(List.of("git", "-c", "gc.auto=0", "-c", "core.useReplaceRefs=false"));
     command.addAll(repository.credentialOptions());
     command.addAll(options);
     command.addAll(List.of(arguments));

@@ -125,7 +125,10 @@ public final class Git {
   }
 
   private static ProcessBuilder command(Path folder, String... arguments) {
-    return new ProcessBuilder(Stream.concat(Stream.of("git"), Stream.of(arguments)).toList()).directory(folder.toAbsolutePath().toFile());
+    ProcessBuilder git = new ProcessBuilder(Stream.concat(Stream.of("git"), Stream.of(arguments)).toList());
+    // Replacement objects would show other content than the revision has.
+    git.environment().put("GIT_NO_REPLACE_OBJECTS", "1");
+    return git.directory(folder.toAbsolutePath().toFile());
   }
 
   private static Process start(ProcessBuilder command) throws IOException {

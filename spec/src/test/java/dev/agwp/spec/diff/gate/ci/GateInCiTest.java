@@ -89,6 +89,18 @@ final class GateInCiTest {
     assertThat(run("origin/main:api/openapi.yaml", "api/openapi.yaml").status()).isEqualTo(2);
   }
 
+  @Test
+  void replacement_ref_does_not_change_the_base() throws IOException {
+    assumeTrue(Command.isInstalled("git") || Command.inCi(), "git is not installed");
+    git("init", "-q", "-b", "main");
+    commit();
+    tighten();
+    commit();
+    git("replace", "HEAD~^{tree}", "HEAD^{tree}");
+
+    assertThat(run("HEAD~:api/openapi.yaml", "api/openapi.yaml").status()).isOne();
+  }
+
   @ParameterizedTest
   @CsvSource({"origin/main, refs/remotes/origin/main, refs/tags/origin/main", "origin/main^0, refs/remotes/origin/main, refs/heads/origin/main",
       "trunk, refs/heads/trunk, refs/tags/trunk"})
