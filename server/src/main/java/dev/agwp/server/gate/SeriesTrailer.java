@@ -7,7 +7,6 @@ import java.util.regex.Pattern;
 public final class SeriesTrailer {
   private static final String KEY = "Gated-onto: ";
   private static final Pattern LINE = Pattern.compile("(?m)^" + KEY + "(\\p{XDigit}{40,64})$\\n?");
-  private static final Pattern ENDS_WITH_TRAILERS = Pattern.compile("(?s).*\\n\\n(?:[\\w-]+: [^\\n]*\\n?)+");
 
   private SeriesTrailer() {}
 
@@ -20,6 +19,6 @@ public final class SeriesTrailer {
   }
 
   public static String add(String message, GitCommit base) {
-    return message + (ENDS_WITH_TRAILERS.matcher(message).matches() ? "\n" : "\n\n") + KEY + base.id();
+    return Trailers.add(message, KEY + base.id());
   }
 }

@@ -6,6 +6,7 @@ import dev.agwp.server.cli.InvalidInputException;
 import dev.agwp.server.gate.Git;
 import dev.agwp.server.gate.GitCommit;
 import dev.agwp.server.gate.SeriesTrailer;
+import dev.agwp.server.gate.Trailers;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,9 +21,7 @@ public final class Candidates {
   /** How a change joins the target. */
   public enum Strategy { MERGE, REBASE, SQUASH }
 
-  private static final int CONFLICT_STATUS = 1;
-  private static final int USAGE_STATUS = 129;
-  private static final String SHALLOW_HINT = "In a shallow clone, run git fetch --unshallow first.";
+  static final String SHALLOW_HINT = "In a shallow clone, run git fetch --unshallow first.";
 
   /** A commit of the change, and the tree that it gives on top of the target. */
   private record Pick(GitCommit original, String tree) {}
@@ -52,10 +51,11 @@ public final class Candidates {
   /**
    * Returns a descendant of the target, or nothing if the target already has the change.
    *
-   * @throws InvalidInputException if git fails
+   * @throws InvalidInputException if git fails, or if the target has reverted the change and it cannot land again
    */
   public Optional<GitCommit> onto(GitCommit target) throws ConflictException {
     if (target.contains(change)) {
+      Reverts.requireNone(target, change);
       return Optional.empty();
     }
     List<GitCommit> commits = commits("--no-merges", target.id() + ".." + change.id());
@@ -82,7 +82,18 @@ public final class Candidates {
     String tree = merge(target, change);
     String text = message.orElseGet(() -> commits.stream().map(commit -> format(commit, "%B")).collect(Collectors.joining("\n\n")));
     return tree.equals(tree(target)) ? Optional.empty()
-        : Optional.of(commit(tree, List.of(target), SeriesTrailer.remove(text), author(commits.get(0)), sign));
+        : Optional.of(commit(tree, List.of(target), withCoAuthors(SeriesTrailer.remove(text), commits), author(commits.get(0)), sign));
+  }
+
+  /** The first commit's author is the author of the squash. Git hosts credit the others only in the message's last paragraph. */
+  private static String withCoAuthors(String text, List<GitCommit> commits) {
+    List<String> authors =
+        commits.stream().flatMap(commit -> format(commit, "%an <%ae>%n%(trailers:key=Co-authored-by,valueonly,unfold)").lines()).toList();
+    String credited = text;
+    for (String author : authors) {
+      credited = author.equalsIgnoreCase(authors.get(0)) ? credited : Trailers.add(credited, "Co-authored-by: " + author);
+    }
+    return credited;
   }
 
   private Optional<GitCommit> rebase(GitCommit target) throws ConflictException {
@@ -92,13 +103,17 @@ public final class Candidates {
     List<GitCommit> all = commits(target.id() + ".." + change.id());
     List<GitCommit> unapplied = commits("--cherry-pick", "--right-only", target.id() + "..." + change.id());
     List<Pick> picks = pick(target, unapplied.size() < all.size() && wasReverted(target, unapplied) ? all : unapplied);
+    if (picks.isEmpty()) {
+      Reverts.requireNone(target, change);
+      return Optional.empty();
+    }
     GitCommit tip = target;
     for (int i = 0; i < picks.size(); i++) {
       Pick pick = picks.get(i);
       String text = SeriesTrailer.remove(format(pick.original(), "%B"));
       tip = commit(pick.tree(), List.of(tip), i > 0 && i == picks.size() - 1 ? SeriesTrailer.add(text, target) : text, author(pick.original()), sign);
     }
-    return picks.isEmpty() ? Optional.empty() : Optional.of(tip);
+    return Optional.of(tip);
   }
 
   /** Git counts a patch as applied even if the target has reverted it. A clean merge then brings more than the unapplied commits do. */
@@ -123,8 +138,7 @@ public final class Candidates {
     for (GitCommit original : commits) {
       GitCommit parent = Git.run("rev-parse", "--verify", "--quiet", original.id() + "^").value().map(GitCommit::new)
           .orElseThrow(() -> new InvalidInputException("Cannot rebase: " + original.abbreviated() + " has no parent. " + SHALLOW_HINT));
-      // The original's parent becomes the merge base, which makes the merge a cherry-pick.
-      String tree = merge(commit(previous, List.of(parent), "Base of a cherry-pick", Map.of(), false), original);
+      String tree = merge(graft(previous, parent), original);
       if (!tree.equals(previous)) {
         picks.add(new Pick(original, tree));
       }
@@ -134,16 +148,16 @@ public final class Candidates {
   }
 
   private static String merge(GitCommit ours, GitCommit theirs) throws ConflictException {
-    Git.Result merged = Git.run("merge-tree", "--write-tree", "--name-only", "--no-messages", "-z", ours.id(), theirs.id());
-    List<String> fields = List.of(merged.text().split("\0"));
-    if (merged.status() == CONFLICT_STATUS && !merged.text().isEmpty()) {
-      throw new ConflictException(fields.stream().skip(1).distinct().toList());
+    MergedTree merged = MergedTree.of(ours, theirs);
+    if (!merged.clean()) {
+      throw new ConflictException(merged.conflicts());
     }
-    if (!merged.succeeded()) {
-      throw new InvalidInputException(merged.status() == USAGE_STATUS ? "agwp land needs git 2.38 or later."
-          : "Cannot merge: " + merged.errors() + ". " + SHALLOW_HINT);
-    }
-    return fields.get(0);
+    return merged.tree();
+  }
+
+  /** Returns a child of {@code base} with the tree. Merging a descendant of {@code base} into it is a cherry-pick. */
+  static GitCommit graft(String tree, GitCommit base) {
+    return commit(tree, List.of(base), "Base of a cherry-pick", Map.of(), false);
   }
 
   private static GitCommit commit(String tree, List<GitCommit> parents, String text, Map<String, String> author, boolean sign) {
