@@ -136,7 +136,8 @@ final class GateEndToEndTest {
   }
 
   private Finished verify(String attestations, String checks, String commit, String key) {
-    return run(agwp("verify", "../" + attestations, "--checks", checks, "--commit", commit, "--key", "../" + key + ".pub"));
+    return run(agwp("verify", "../" + attestations, "--checks", checks, "--commit", commit, "--key", "../" + key + ".pub",
+        "--allow-unsandboxed"));
   }
 
   private Finished verifyWith(String checks) throws IOException {

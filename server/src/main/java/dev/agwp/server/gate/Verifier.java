@@ -15,11 +15,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Decides offline whether signed statements prove the checks of a commit. */
 public final class Verifier {
   private final List<VerificationKey> keys;
   private final boolean allowUnsandboxed;
+  /** The keys that are trusted for one check only, by its name. That check needs no sandbox if one of them signs it. */
+  private final Map<String, List<VerificationKey>> unsandboxedKeys;
   private final Optional<Duration> reuseWithin;
   private final Instant now;
 
@@ -48,9 +51,11 @@ public final class Verifier {
   }
 
   /** Creates a verifier that accepts the result of another commit only if it is younger than {@code reuseWithin}. */
-  public Verifier(List<VerificationKey> keys, boolean allowUnsandboxed, Optional<Duration> reuseWithin, Instant now) {
+  public Verifier(List<VerificationKey> keys, boolean allowUnsandboxed, Map<String, List<VerificationKey>> unsandboxedKeys,
+      Optional<Duration> reuseWithin, Instant now) {
     this.keys = keys;
     this.allowUnsandboxed = allowUnsandboxed;
+    this.unsandboxedKeys = unsandboxedKeys;
     this.reuseWithin = reuseWithin;
     this.now = now;
   }
@@ -62,7 +67,13 @@ public final class Verifier {
    */
   public Candidate read(String name, byte[] attestation) {
     AttestationDocument document = AttestationDocument.parse(attestation);
-    return new Candidate(name, CheckStatement.of(document), keys.stream().filter(document::isSignedBy).findFirst());
+    CheckStatement statement = CheckStatement.of(document);
+    return new Candidate(name, statement,
+        Stream.concat(unsandboxedKeys(statement.check()).stream(), keys.stream()).filter(document::isSignedBy).findFirst());
+  }
+
+  private List<VerificationKey> unsandboxedKeys(String check) {
+    return unsandboxedKeys.getOrDefault(check, List.of());
   }
 
   /** Reads the lines of a note. Like every reader of an in-toto bundle, it ignores lines that it does not understand. */
@@ -102,8 +113,9 @@ public final class Verifier {
   private List<String> problems(Check check, GitCommit commit, Candidate candidate, List<String> differences) {
     CheckStatement statement = candidate.statement();
     List<String> problems = new ArrayList<>(differences);
-    if (differences.isEmpty() && check.isRun() && !statement.isSandboxed() && !allowUnsandboxed) {
-      problems.add("the check ran without a sandbox; --allow-unsandboxed accepts that");
+    boolean needsSandbox = !allowUnsandboxed && candidate.signer().filter(unsandboxedKeys(check.name())::contains).isEmpty();
+    if (differences.isEmpty() && needsSandbox && !(check.isRun() && statement.isSandboxed())) {
+      problems.add("the check ran without a sandbox; to accept that from its worker's key, add --allow-unsandboxed-check " + check.name() + "=PEM");
     }
     if (differences.isEmpty() && statement.reusedFrom(commit).isPresent()) {
       reuseWithin.filter(limit -> statement.finishedAt().orElse(Instant.EPOCH).plus(limit).isBefore(now))

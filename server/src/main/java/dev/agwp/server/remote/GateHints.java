@@ -40,8 +40,8 @@ final class GateHints {
       hints.add("Warning: agwp verify will reject the unsigned statement of " + check.name() + ". Start the worker with --key, then run: "
           + "agwp jobs rerun " + check.jobId());
     }
-    if (savesStatements && check.check().isRun() && !statement.isSandboxed()) {
-      hints.add("Warning: checks ran without a sandbox, so agwp verify needs --allow-unsandboxed.");
+    if (savesStatements && !(check.check().isRun() && statement.isSandboxed())) {
+      hints.add("Checks ran without a sandbox, so agwp verify needs --allow-unsandboxed-check for each, or --allow-unsandboxed.");
     }
     if (check.check().hasInputs() && !check.job().has("attestation_key_id")) {
       hints.add("Results are reused only if a registered key has signed them; see agwp-server key add.");

@@ -55,18 +55,60 @@ final class VerifyCommandTest {
     assertThat(verify("payload: {}").err()).contains("Warning: unit: the checkout has Git LFS pointers");
   }
 
+  @Test
+  void payload_check_counts_as_unsandboxed() throws IOException {
+    write("unit.json", signer, "unit", "PASSED", "j", "");
+
+    Ran ran = verifyChecks("unit: {queue: ci}");
+
+    assertThat(ran.status()).isOne();
+    assertThat(ran.out()).contains("the check ran without a sandbox", "--allow-unsandboxed-check unit=PEM");
+  }
+
+  @Test
+  void exception_for_one_check_extends_neither_to_other_checks_nor_to_other_keys() throws IOException {
+    Signer scanner = Signer.ed25519();
+    String exception = "--allow-unsandboxed-check=scan=" + Files.writeString(directory.resolve("scanner.pub"), scanner.key().publicHalf().pem());
+    String both = "scan: {queue: ci}, unit: {queue: ci}";
+    write("scan.json", scanner, "scan", "PASSED", "j", "");
+    assertThat(verifyChecks("scan: {queue: ci}", exception).status()).isZero();
+
+    write("unit.json", signer, "unit", "PASSED", "j", "");
+    assertThat(verifyChecks(both, exception).out()).contains("scan  verified", "unit  rejected  unit.json: the check ran without a sandbox");
+
+    write("unit.json", scanner, "unit", "PASSED", "j", "");
+    assertThat(verifyChecks(both, exception, "--allow-unsandboxed").out()).contains("unit  rejected  unit.json: no valid signature");
+
+    write("scan.json", signer, "scan", "PASSED", "j", "");
+    assertThat(verifyChecks("scan: {queue: ci}", exception).status()).isOne();
+    assertThat(verifyChecks("scan: {queue: ci}", "--allow-unsandboxed-check=scan")).extracting(Ran::status).isEqualTo(2);
+  }
+
   private static String digest(String field, String json) {
     return "\"" + field + "\": {\"sha256\": \"" + Sha256.hex(json.getBytes(UTF_8)) + "\"}, ";
   }
 
   private void sign(String fields) throws IOException {
-    String statement = Signer.statement("[{\"digest\": {\"gitCommit\": \"" + COMMIT + "\"}}]",
-        "{" + fields + "\"job_id\": \"j\", \"fencing_token\": 1, \"check\": \"unit\", \"queue\": \"ci\", \"result\": \"PASSED\"}");
-    Files.writeString(Files.createDirectories(directory.resolve("out")).resolve("unit.json"), signer.signed(statement));
+    write("unit.json", signer, fields + "\"job_id\": \"j\", \"check\": \"unit\", \"result\": \"PASSED\"");
   }
 
-  private Ran verify(String fields, String... options) throws IOException {
-    Path checks = Files.writeString(directory.resolve("checks.yaml"), "checks: {unit: {queue: ci, " + fields + "}}");
+  private void write(String file, Signer by, String check, String result, String jobId, String fields) throws IOException {
+    write(file, by,
+        fields + digest("payload_digest", "{}") + "\"job_id\": \"%s\", \"check\": \"%s\", \"result\": \"%s\"".formatted(jobId, check, result));
+  }
+
+  private void write(String file, Signer by, String fields) throws IOException {
+    String statement =
+        Signer.statement("[{\"digest\": {\"gitCommit\": \"" + COMMIT + "\"}}]", "{" + fields + ", \"fencing_token\": 1, \"queue\": \"ci\"}");
+    Files.writeString(Files.createDirectories(directory.resolve("out")).resolve(file), by.signed(statement));
+  }
+
+  private Ran verify(String fields) throws IOException {
+    return verifyChecks("unit: {queue: ci, " + fields + "}", "--allow-unsandboxed");
+  }
+
+  private Ran verifyChecks(String entries, String... options) throws IOException {
+    Path checks = Files.writeString(directory.resolve("checks.yaml"), "checks: {" + entries + "}");
     Path key = Files.writeString(directory.resolve("key.pub"), signer.key().publicHalf().pem());
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();

@@ -1,0 +1,48 @@
+package dev.agwp.compat.gate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agwp.testing.CiTier;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The notes of a payload check, which passes while the file {@code healthy} exists. */
+@CiTier
+@Timeout(300)
+@EnabledOnOs(OS.LINUX)
+final class ProofNotesTest {
+  private final GateSite site;
+
+  ProofNotesTest(@TempDir Path directory) throws IOException {
+    site = new GateSite(directory);
+    site.startServer();
+    site.commit("checks: {scan: {queue: checks, payload: {}}}");
+    site.shell("git clone -q --bare . ../origin.git && git remote add origin \"$PWD/../origin.git\" && git fetch -q && touch ../healthy");
+    site.worker("-- test -e " + directory.resolve("healthy"));
+  }
+
+  @AfterEach
+  void stop() {
+    site.close();
+  }
+
+  @Test
+  void payload_check_lands_only_if_land_and_the_hook_allow_it() {
+    site.shell("""
+        openssl genpkey -algorithm ed25519 | openssl pkey -pubout > ../other.pub
+        cp HOOKS/pre-receive ../origin.git/hooks
+        git -C ../origin.git config agwp.branch main && git -C ../origin.git config agwp.key "$PWD/../other.pub"
+        git checkout -qb change && git commit -q --allow-empty -m Next
+        """.replace("HOOKS", Path.of("../server/gate/hooks").toAbsolutePath().toString()));
+
+    assertThat(site.expect(2, "agwp land --onto main --key ../worker.pub")).contains("the check ran without a sandbox");
+    site.shell("git -C ../origin.git config agwp.allowUnsandboxedCheck \"scan=$PWD/../worker.pub\"");
+    assertThat(site.expect(0, "agwp land --onto main --key ../other.pub --allow-unsandboxed-check scan=../worker.pub")).contains("Landed on main");
+  }
+}
