@@ -110,6 +110,9 @@ public final class ProofNotes {
         if (stored.succeeded()) {
           return updated;
         }
+        if (Thread.currentThread().isInterrupted()) {
+          stored.orThrow("store the notes");
+        }
         Optional<GitCommit> current = read.get();
         // A concurrent writer that still holds the lock has not moved the ref yet.
         if (tries == MAX_TRIES || (current.equals(old) && ++unexplained == 3)) {
