@@ -2,6 +2,7 @@ package dev.agwp.server.gate;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.spec.check.RunSpec;
+import dev.agwp.spec.check.TestSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -11,7 +12,7 @@ import java.util.stream.LongStream;
  * An attempt of a check that failed before the attempt that counts.
  *
  * @param attempt its fencing token
- * @param reason the error's reason, {@code failed} if the attempt completed with that outcome, or which try of the script failed
+ * @param reason the error's reason, {@code failed} if the attempt completed with that outcome, or which try of the script or which flaky test failed
  */
 public record EarlierFailure(String jobId, long attempt, String reason) {
   /** Each attempt costs a lookup, and a restore advances the attempt number by millions. */
@@ -30,6 +31,8 @@ public record EarlierFailure(String jobId, long attempt, String reason) {
           .forEach(attempt -> records.attemptError(id, attempt).ifPresent(reason -> failures.add(new EarlierFailure(id, attempt, reason))));
       int tries = RunSpec.isIn(job.path("payload")) ? Math.min(job.at("/result/tries").asInt(), RunSpec.MAX_RETRIES + 1) : 1;
       IntStream.range(1, tries).forEach(number -> failures.add(new EarlierFailure(id, attempts, "try " + number + " failed")));
+      TestSummary.inResult(job.path("result"))
+          .ifPresent(tests -> tests.flakes().forEach(name -> failures.add(new EarlierFailure(id, attempts, "test " + name + " failed"))));
       if (replaced && job.path("outcome").asText().equals("failed")) {
         failures.add(new EarlierFailure(id, attempts, "failed"));
       }

@@ -41,7 +41,9 @@ public final class JunitReport {
       xml.writeEndElement();
       for (CheckState check : result.checks()) {
         if (result.tests().containsKey(check.name())) {
-          writeSuite(xml, check.check(), result.tests().getOrDefault(check.name(), List.of()));
+          List<TestCase> tests = result.tests().getOrDefault(check.name(), List.of());
+          // Like the worker, count a later pass as a retry only if no test failed.
+          writeSuite(xml, check.check(), check.tests().filter(summary -> summary.failed() > 0).isPresent() ? TestCase.separateRuns(tests) : tests);
         }
       }
       xml.writeEndDocument();
@@ -98,7 +100,15 @@ public final class JunitReport {
       if (!test.seconds().isEmpty()) {
         xml.writeAttribute("time", test.seconds());
       }
-      if (test.result() != TestCase.Result.PASSED) {
+      if (test.result() == TestCase.Result.FLAKY) {
+        xml.writeStartElement("flakyFailure");
+        xml.writeAttribute("message", test.message());
+        xml.writeAttribute("type", "failure");
+        xml.writeStartElement("stackTrace");
+        xml.writeCharacters(test.text());
+        xml.writeEndElement();
+        xml.writeEndElement();
+      } else if (test.result() != TestCase.Result.PASSED) {
         writeProblem(xml, reported.apply(test).name().toLowerCase(Locale.ROOT), test.message(), test.text());
       }
       xml.writeEndElement();

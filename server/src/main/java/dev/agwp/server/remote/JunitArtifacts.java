@@ -26,7 +26,7 @@ final class JunitArtifacts {
           tests.addAll(JunitXml.read(new ByteArrayInputStream(content.toByteArray())));
         }
       }
-      if (tests.size() < counted) {
+      if (TestCase.separateRuns(tests).size() < counted) {
         messages.accept("Warning: the JUnit report has " + tests.size() + " of the " + counted + " tests of job " + jobId + "; its log says why.");
       }
     } catch (IOException unreadable) {

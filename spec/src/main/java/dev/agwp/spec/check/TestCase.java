@@ -1,6 +1,8 @@
 package dev.agwp.spec.check;
 
+import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One test of a JUnit report.
@@ -8,12 +10,22 @@ import java.util.stream.Collectors;
  * @param seconds as the report writes it, or the empty string
  * @param message the short reason of a failure, an error or a skip
  * @param text its details, such as a stack trace
+ * @param runs the failures and the pass of a flaky test, if the report lists them as separate tests
  */
-public record TestCase(String className, String name, String seconds, Result result, String message, String text) {
-  /** The constants other than {@code PASSED} are named after their XML elements. */
-  public enum Result { PASSED, FAILURE, ERROR, SKIPPED }
+public record TestCase(String className, String name, String seconds, Result result, String message, String text, List<TestCase> runs) {
+  /** A {@code FLAKY} test passed after a failure. The last three constants are named after their XML elements. */
+  public enum Result { PASSED, FLAKY, FAILURE, ERROR, SKIPPED }
 
   private static final int MESSAGE_LINES = 8;
+
+  public TestCase(String className, String name, String seconds, Result result, String message, String text) {
+    this(className, name, seconds, result, message, text, List.of());
+  }
+
+  /** Returns the tests with each run as a test of its own. If the runner failed, runs with the same name may be different tests. */
+  public static List<TestCase> separateRuns(List<TestCase> tests) {
+    return tests.stream().flatMap(test -> test.runs.isEmpty() ? Stream.of(test) : test.runs.stream()).toList();
+  }
 
   public boolean failed() {
     return result == Result.FAILURE || result == Result.ERROR;

@@ -8,10 +8,13 @@ import java.util.stream.Stream;
 /**
  * The counts and first failures of a check's tests, as its job's {@code result.tests} has them.
  *
- * @param total including failed and skipped tests
+ * @param total including failed, skipped and flaky tests
+ * @param flaky how many tests passed after a failure
+ * @param flakes the names of the first flaky tests
  */
-public record TestSummary(int total, int failed, int skipped, List<Failure> failures) {
+public record TestSummary(int total, int failed, int skipped, List<Failure> failures, int flaky, List<String> flakes) {
   private static final int MAX_FAILURES = 50;
+  private static final int MAX_FLAKES = 10;
   private static final int MAX_NAME_LENGTH = 300;
   private static final int MAX_MESSAGE_LENGTH = 600;
 
@@ -20,16 +23,19 @@ public record TestSummary(int total, int failed, int skipped, List<Failure> fail
 
   public static TestSummary of(List<TestCase> tests) {
     List<TestCase> failed = tests.stream().filter(TestCase::failed).toList();
+    List<TestCase> flaky = tests.stream().filter(test -> test.result() == TestCase.Result.FLAKY).toList();
     return new TestSummary(tests.size(), failed.size(), (int) tests.stream().filter(test -> test.result() == TestCase.Result.SKIPPED).count(),
         failed.stream().limit(MAX_FAILURES)
-            .map(test -> new Failure(shorten(test.fullName(), MAX_NAME_LENGTH), shorten(test.reason(), MAX_MESSAGE_LENGTH))).toList());
+            .map(test -> new Failure(shorten(test.fullName(), MAX_NAME_LENGTH), shorten(test.reason(), MAX_MESSAGE_LENGTH))).toList(),
+        flaky.size(), flaky.stream().limit(MAX_FLAKES).map(test -> shorten(test.fullName(), MAX_NAME_LENGTH)).toList());
   }
 
   /** Returns the summary in a job's result, if it has one. */
   public static Optional<TestSummary> inResult(JsonNode result) {
     return Optional.of(result.path("tests")).filter(tests -> tests.path("total").isInt())
         .map(tests -> new TestSummary(tests.get("total").asInt(), tests.path("failed").asInt(), tests.path("skipped").asInt(), tests.path("failures")
-            .valueStream().limit(MAX_FAILURES).map(each -> new Failure(each.path("name").asText(), each.path("message").asText())).toList()));
+            .valueStream().limit(MAX_FAILURES).map(each -> new Failure(each.path("name").asText(), each.path("message").asText())).toList(),
+            tests.path("flaky").asInt(), tests.path("flakes").valueStream().limit(MAX_FLAKES).map(JsonNode::asText).toList()));
   }
 
   private static String shorten(String text, int maxLength) {
@@ -40,7 +46,7 @@ public record TestSummary(int total, int failed, int skipped, List<Failure> fail
   public String headline() {
     int count = failed > 0 ? total : total - skipped;
     return (failed > 0 ? failed + " of " : "") + count + (count == 1 ? " test " : " tests ") + (failed > 0 ? "failed" : "passed")
-        + (skipped > 0 ? ", " + skipped + " skipped" : "");
+        + (skipped > 0 ? ", " + skipped + " skipped" : "") + (flaky > 0 ? ", " + flaky + " flaky" : "");
   }
 
   /** Returns each failed test's name, followed by the indented lines of its message. */

@@ -7,7 +7,6 @@ import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,7 +36,7 @@ final class JunitXmlTest {
             <testcase name="total" classname="shop.CartTest"><error type="java.lang.IllegalStateException"><![CDATA[java.lang.IllegalStateException
             \tat shop.Cart.total(Cart.java:9)]]></error><system-out>noise</system-out></testcase>
             </testsuite>""",
-            "1 of 2 tests failed", "shop.CartTest.total", "java.lang.IllegalStateException"),
+            "1 of 2 tests failed, 1 flaky", "shop.CartTest.total", "java.lang.IllegalStateException"),
         argumentSet("Jest", """
             <testsuites name="jest tests"><testsuite name="cart"><testcase classname="cart adds" name="cart adds" time="0.003">
               <failure>Error: \033[2mexpect(received).toBe(expected)\033[22m
@@ -55,12 +54,71 @@ final class JunitXmlTest {
   @ParameterizedTest
   @MethodSource("reports")
   void each_failed_test_has_its_name_and_reason(String xml, String headline, String name, String message) throws IOException {
-    for (byte[] encoded : List.of(xml.getBytes(UTF_8), ("\uFEFF" + xml).getBytes(UTF_8), xml.getBytes(StandardCharsets.UTF_16))) {
+    for (byte[] encoded : List.of(xml.getBytes(UTF_8), ("\uFEFF" + xml).getBytes(UTF_8))) {
       TestSummary summary = TestSummary.of(JunitXml.read(new ByteArrayInputStream(encoded)));
 
       assertThat(summary.headline()).isEqualTo(headline);
       assertThat(summary.failures()).containsExactly(new TestSummary.Failure(name, message));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "ISO-8859-1", "windows-1252", "UTF-16"})
+  void names_keep_their_letters_in_the_declared_encoding(String encoding) throws IOException {
+    String xml = "<?xml version='1.0' encoding='%s'?><testsuite><testcase name='größe'/></testsuite>".formatted(encoding);
+
+    assertThat(JunitXml.read(new ByteArrayInputStream(xml.getBytes(encoding)))).extracting(TestCase::name).containsExactly("größe");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {
+      "<testsuite name='cart'><testcase name='a'/><error message='setup failed'/></testsuite>",
+      "<testsuites><testsuite name='cart' failures='1'><failure>setup failed</failure><testcase name='a'/></testsuite></testsuites>",
+      "<testsuites name='cart'><testsuite><testcase name='a'/></testsuite><error message='setup failed'/></testsuites>"})
+  void an_error_outside_the_tests_is_a_failure_of_its_suite(String xml) throws IOException {
+    assertThat(summary(xml).failures()).containsExactly(new TestSummary.Failure("cart", "setup failed"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"errors", "failures"})
+  void a_suite_that_only_counts_its_error_has_failed(String attribute) throws IOException {
+    String xml = "<testsuite name='all' %1$s='1'><testsuite name='cart' %1$s='1'><testcase name='a'/></testsuite></testsuite>".formatted(attribute);
+
+    assertThat(summary(xml).failures()).extracting(TestSummary.Failure::name).containsExactly("cart");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"<skipped type='todo'/><failure message='\033[31mno\000'/>", "<failure/><skipped/>", "<error/><skipped/><failure/>"})
+  void a_skipped_test_has_not_failed(String elements) throws IOException {
+    assertThat(summary("<testsuite failures='1'><testcase name='a'>" + elements + "</testcase></testsuite>").headline())
+        .isEqualTo("0 tests passed, 1 skipped");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {
+      "<testcase name='a'><failure/></testcase><testcase name='a'><error/></testcase><testcase name='b'/><testcase name='a'/>",
+      "<testcase name='a'><flakyFailure/></testcase><testcase name='b'/>",
+      "<testcase name='a'><flakyError/><flakyError/></testcase><testcase name='b'/>"})
+  void a_test_that_passed_after_a_failure_is_flaky(String tests) throws IOException {
+    assertThat(summary("<testsuites errors='1'><testsuite failures='2'>" + tests + "</testsuite></testsuites>").headline())
+        .isEqualTo("2 tests passed, 1 flaky");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {
+      "<testsuite><testcase name='a'/><testcase name='a'><failure/></testcase></testsuite>",
+      "<testsuite><testcase name='a'><failure/></testcase><testcase name='a'><skipped/></testcase></testsuite>",
+      "<testsuite><testcase name='a'><flakyFailure/><failure/><rerunFailure/></testcase></testsuite>",
+      "<testsuite><testcase classname='x' name='a'><failure/></testcase><testcase classname='y' name='a'/></testsuite>",
+      "<testsuite><testcase file='x' name='a'><failure/></testcase><testcase file='y' name='a'/></testsuite>",
+      "<testsuite name='s'><testcase name='a'><failure/></testcase></testsuite><testsuite name='s'><testcase name='a'/></testsuite>",
+      "<testcase name='a'><failure/></testcase><testcase name='a'/>"})
+  void only_a_later_pass_of_the_same_test_in_the_same_suite_is_a_retry(String content) throws IOException {
+    assertThat(summary("<testsuites>" + content + "</testsuites>").failed()).isOne();
+  }
+
+  private static TestSummary summary(String xml) throws IOException {
+    return TestSummary.of(JunitXml.read(new ByteArrayInputStream(xml.getBytes(UTF_8))));
   }
 
   @Test

@@ -68,7 +68,7 @@ final class CheckOutputs {
         Files.copy(file, masking);
       }
       try (InputStream content = Files.newInputStream(masked)) {
-        JunitXml.read(content).forEach(test -> tests.add(job.storesOutput() ? test : withoutOutput(test)));
+        TestCase.separateRuns(JunitXml.read(content)).forEach(test -> tests.add(job.storesOutput() ? test : withoutOutput(test)));
       }
       // A report that is also among the artifacts is passed on unmasked, under its own name.
       reports.put(artifacts.containsKey(name) ? name + ".junit" : name, masked);

@@ -89,6 +89,8 @@ public final class RedactingStream extends OutputStream {
       String secret = value.strip();
       if (!secret.isEmpty() && knownSecrets.add(secret)) {
         patterns.add(new String(secret.getBytes(UTF_8), ISO_8859_1));
+        // The secret's own characters are its bytes in ISO 8859-1, which a test report can use.
+        patterns.add(secret);
         if (!Utf8Environment.isNeededFor(secret)) {
           patterns.add(new String(secret.getBytes(Utf8Environment.LOCALE_CHARSET), ISO_8859_1));
         }
