@@ -126,7 +126,8 @@ worker:
   # Exactly one of the next two values is required.
   # The program to run for each job and its arguments, such as [make, test].
   command: []
-  # Run the `run` checks of a gate. The image needs bash, git and bubblewrap.
+  # Run the `run` checks of a gate. The image needs bash, git and bubblewrap. Checks with `network: true` also need passt, iproute2
+  # and /dev/net/tun, or --share-network in extraArgs (see server/docs/kubernetes.md).
   runChecks: false
   # With runChecks: bubblewrap, whose pod settings exceed the Pod Security Standard "baseline" (see server/docs/kubernetes.md), or none, which
   # lets checks read the token and the signing key.

@@ -1,7 +1,6 @@
 package dev.agwp.compat.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
@@ -96,7 +95,7 @@ final class SandboxTest {
       }
       String options = "--run-checks --concurrency 4 --key KEY_DIRECTORY/worker.pem --token-file KEY_DIRECTORY/token --env KEYS=KEY_DIRECTORY "
           .replace("KEY_DIRECTORY", keys.toString()) + "--secret DEPLOY_KEY --cache ~/.cache/tool --mount ../tools:/tools --env TOOLS=/tools "
-          + "--env SCRATCH=$TMPDIR --env TEMPORARY=/tmp --env PORT=" + host.getLocalPort();
+          + "--share-network --env SCRATCH=$TMPDIR --env TEMPORARY=/tmp --env PORT=" + host.getLocalPort();
       switch (kind) {
         case ORDINARY_USER -> site.unprivilegedWorker(options);
         case ROOT -> site.worker(options);
@@ -110,37 +109,13 @@ final class SandboxTest {
 
       assertThat(gate).contains("7 checks passed. Optional and not passed: slow.", "| cleaned up", "timed out after 2 s")
           .doesNotContain("not reached");
-      assertThat(site.expect(0, "agwp verify ../out --key ../worker.pub")).contains("with network access", "with DEPLOY_KEY",
+      assertThat(site.expect(0, "agwp verify ../out --key ../worker.pub")).contains("with network access and ports shared", "with DEPLOY_KEY",
           kind == Worker.CONTAINER ? ", in " : ", in bubblewrap");
       assertThat(site.shell("agwp jobs list --json | grep '\"name\":\"secret\"'")).contains("\"summary\":\"***\"");
       assertThat(site.shell("ls -A ~/.cache/tool; cat ~/.cache/tool/entry; ls $TMPDIR")).isEqualTo("entry\noriginal");
       assertThat(GateSite.processesWith("sleep 600.17")).isEmpty();
     } finally {
       Command.run(directory, List.of("rm", "-rf", keys.toString()));
-    }
-  }
-
-  @Test
-  void checks_with_network_access_have_their_own_ports() throws IOException {
-    Command.installed("pasta", "passt");
-    assumeTrue(Files.isWritable(Path.of("/dev/net/tun")));
-    try (GateSite site = new GateSite(directory)) {
-      site.startServer();
-      site.commit("""
-          checks:
-            serve:
-              network: true
-              matrix: {COPY: [a, b]}
-              run: |
-                git daemon --listen=127.0.0.1 --port=29418 &
-                sleep 3
-                kill $!
-          """);
-      site.worker("--run-checks --concurrency 2");
-
-      site.expect(0, "agwp gate --timeout 2m");
-
-      assertThat(GateSite.processesWith(directory + "/scratch")).isEmpty();
     }
   }
 

@@ -22,7 +22,7 @@ final class AnonymousAccessWarning implements Runnable {
       return;
     }
     if (acceptsAnonymousCalls()) {
-      warnings.accept(server.uri() + " accepts calls without a token, so checks with network: true can read and change its jobs. "
+      warnings.accept(server.uri() + " accepts calls without a token, so checks with network: true that reach it can change its jobs. "
           + "Create tokens with agwp-server token create.");
     }
   }

@@ -3,6 +3,7 @@ package dev.agwp.sdk.worker.check;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ final class BubblewrapSandbox implements Sandbox {
       + "an AppArmor profile, and Docker and Kubernetes forbid them by default. See server/docs/sandbox.md, or use --sandbox container.";
   /** The script must be able to open /dev/stdout, which is a pipe that root owns. */
   private static final String DROP_ROOT = "chmod o+w /proc/self/fd/1 && exec setpriv --clear-groups --inh-caps=-setuid,-setgid \"$@\"";
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
   private final SandboxUser user;
   private final List<Mount> mounts;
@@ -23,19 +25,11 @@ final class BubblewrapSandbox implements Sandbox {
   private final boolean privateNetwork;
 
   /** @param hidden the files that no script may see, whose targets change when a secret is rotated */
-  BubblewrapSandbox(SandboxUser user, List<Mount> mounts, Supplier<Set<Path>> hidden) {
-    this(user, mounts, hidden, false);
-  }
-
-  private BubblewrapSandbox(SandboxUser user, List<Mount> mounts, Supplier<Set<Path>> hidden, boolean privateNetwork) {
+  BubblewrapSandbox(SandboxUser user, List<Mount> mounts, Supplier<Set<Path>> hidden, boolean privateNetwork) {
     this.privateNetwork = privateNetwork;
     this.user = user;
     this.mounts = mounts;
     this.hidden = hidden;
-  }
-
-  BubblewrapSandbox withPrivateNetwork() {
-    return new BubblewrapSandbox(user, mounts, hidden, true);
   }
 
   @Override
@@ -45,7 +39,14 @@ final class BubblewrapSandbox implements Sandbox {
 
   @Override
   public Runnable connect(ProcessHandle process, Workspace workspace) throws IOException, InterruptedException {
-    return privateNetwork ? PrivateNetwork.connect(process, user, workspace) : () -> {};
+    // unshare maps its user after it has entered the namespaces, and only then runs bubblewrap.
+    while (!process.info().command().orElse("").endsWith("bwrap")) {
+      if (!process.isAlive()) {
+        return () -> {};
+      }
+      Thread.sleep(POLL_INTERVAL.toMillis());
+    }
+    return PrivateNetwork.connect(process.pid(), user, workspace, List.of("--preserve-credentials"));
   }
 
   @Override
@@ -63,14 +64,25 @@ final class BubblewrapSandbox implements Sandbox {
     Path bubblewrap = HostCommand.find("bwrap").orElseThrow(() -> new IOException("bwrap is not on the PATH"));
     List<String> line = new ArrayList<>(List.of(bubblewrap.toString(), "--die-with-parent", "--unshare-pid", "--as-pid-1", "--unshare-ipc",
         "--unshare-uts", "--hostname", "localhost", "--unshare-cgroup-try", "--cap-drop", "ALL"));
+    Path resolver = SystemFiles.realPath(ResolverFile.PATH);
+    List<Mount> all = new ArrayList<>(mounts);
     if (!network) {
       line.add("--unshare-net");
     } else if (privateNetwork) {
-      line.addAll(0, PrivateNetwork.wrapper(user));
+      line.addAll(0, List.of(HostCommand.find("unshare").orElseThrow(() -> new IOException("unshare is not on the PATH")).toString(), "--net"));
+      if (!user.replacesRoot()) {
+        // The worker sets the routes as root of the outer user namespace. The script is in an inner one, with the worker's IDs.
+        line.addAll(1, List.of("--user", "--map-root-user"));
+        line.addAll(List.of("--unshare-user", "--uid", String.valueOf(user.uid()), "--gid", String.valueOf(user.gid())));
+      }
+      Path adapted = PrivateNetwork.writeResolverFile(workspace);
+      if (Files.exists(resolver)) {
+        all.add(0, new Mount(adapted, resolver, Mount.Mode.READ_ONLY));
+      }
     }
     line.addAll(SystemFiles.arguments(hidden.get(), user, network));
     line.addAll(List.of("--proc", "/proc", "--dev", "/dev", "--perms", "1777", "--tmpfs", "/dev/shm"));
-    for (Mount mount : workspace.isolate(user, mounts)) {
+    for (Mount mount : workspace.isolate(user, all)) {
       String source = mount.source().toString();
       String target = mount.target().toString();
       // The parents that bubblewrap creates by itself are private to root.

@@ -56,7 +56,8 @@ public final class CheckOptions {
       description = "Offer this variable of the worker to checks that list it in secrets, and mask it in their output. Repeatable.")
   private List<String> secrets = new ArrayList<>();
 
-  @Option(names = "--share-network", description = "Let checks with network access use this machine's network directly, instead of through pasta.")
+  @Option(names = "--share-network", description = "Let checks with network access use the network of this machine or of the container engine, "
+      + "instead of pasta. They can then reach this machine's ports, each other and a cloud's metadata service.")
   private boolean shareNetwork;
 
   @Option(names = "--inherit-env", description = "With --sandbox none, give checks the worker's whole environment and its home directory.")
@@ -135,7 +136,7 @@ public final class CheckOptions {
     switch (kind) {
       case "none" -> reject(List.of("--image", "--mount", "--cache", "--share-network"), "has no effect with --sandbox none");
       case "bubblewrap" -> reject(List.of("--image", "--inherit-env"), "has no effect with --sandbox bubblewrap");
-      case "container" -> reject(List.of("--inherit-env", "--share-network"), "has no effect with --sandbox container");
+      case "container" -> reject(List.of("--inherit-env"), "has no effect with --sandbox container");
       default -> throw new IllegalArgumentException("--sandbox must be bubblewrap, container or none, got " + kind);
     }
     if (kind.equals("container") && image.isEmpty()) {
@@ -181,21 +182,19 @@ public final class CheckOptions {
       warnings.accept("checks cannot see these directories of PATH; add the toolchains that they need with --mount: "
           + bubblewrap.missingPathEntries().stream().map(Path::toString).collect(Collectors.joining(", ")));
     }
-    return sandbox instanceof BubblewrapSandbox bubblewrap && !shareNetwork ? withPrivateNetwork(bubblewrap, warnings) : sandbox;
-  }
-
-  private static Sandbox withPrivateNetwork(BubblewrapSandbox sandbox, Consumer<String> warnings) throws InterruptedException {
-    try {
-      return probe(sandbox.withPrivateNetwork(), List.of(), true, warnings);
-    } catch (IOException failure) {
-      warnings.accept("checks with network: true share this machine's ports, and can reach each other's servers. To separate them, install the "
-          + "package passt, which needs /dev/net/tun (" + String.valueOf(failure.getMessage()).replace('\n', ' ') + ")");
-      return sandbox;
+    if (!shareNetwork) {
+      try {
+        probe(sandbox, List.of(), true, warnings);
+      } catch (IOException failure) {
+        warnings.accept("checks with network: true cannot run: " + failure.getMessage());
+      }
     }
+    return sandbox;
   }
 
   private Sandbox create(SandboxUser user, List<Mount> all, List<Path> credentials) throws IOException, InterruptedException {
-    return image.isPresent() ? ContainerSandbox.of(image.get(), user, all) : new BubblewrapSandbox(user, all, () -> hidden(credentials).keySet());
+    return image.isPresent() ? ContainerSandbox.of(image.get(), user, all, !shareNetwork)
+        : new BubblewrapSandbox(user, all, () -> hidden(credentials).keySet(), !shareNetwork);
   }
 
   /** Returns each credential both as its link and as the link's target, and the other paths that would expose the worker or other checks. */
@@ -221,6 +220,8 @@ public final class CheckOptions {
       if (new ScriptLauncher(sandbox, Duration.ZERO).run(workspace, network, directories, PROBE_TIMEOUT, output).orElse(1) != 0) {
         throw new IOException(output.text());
       }
+    } catch (SetupException failure) {
+      throw new IOException(failure.getMessage(), failure);
     }
     return sandbox;
   }

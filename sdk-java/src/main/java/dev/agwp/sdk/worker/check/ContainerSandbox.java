@@ -1,6 +1,9 @@
 package dev.agwp.sdk.worker.check;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,23 +13,29 @@ import java.util.stream.Stream;
 /** Runs each script in a new container of one image, with Podman or else Docker. */
 final class ContainerSandbox implements Sandbox {
   static final String REMEDY = "Install Podman or Docker, check that this user can run the image, and that the image has bash and sleep.";
+  /** Docker's client sets these in every container from its config.json, where they can contain passwords. */
+  private static final List<String> PROXY_VARIABLES = List.of("HTTP_PROXY", "http_proxy", "HTTPS_PROXY", "https_proxy", "FTP_PROXY", "ftp_proxy",
+      "ALL_PROXY", "all_proxy", "NO_PROXY", "no_proxy");
+  private static final Duration INSPECT_INTERVAL = Duration.ofMillis(100);
 
   private final String engine;
   private final String imageId;
   private final String imageDigest;
   private final SandboxUser user;
   private final List<Mount> mounts;
+  private final boolean privateNetwork;
 
-  ContainerSandbox(String engine, String imageId, String imageDigest, SandboxUser user, List<Mount> mounts) {
+  ContainerSandbox(String engine, String imageId, String imageDigest, SandboxUser user, List<Mount> mounts, boolean privateNetwork) {
     this.engine = engine;
     this.imageId = imageId;
     this.imageDigest = imageDigest;
     this.user = user;
     this.mounts = mounts;
+    this.privateNetwork = privateNetwork;
   }
 
   /** Pulls the image if it is missing. Its ID is fixed here, so that statements stay true when the tag moves. */
-  static ContainerSandbox of(String image, SandboxUser user, List<Mount> mounts) throws IOException, InterruptedException {
+  static ContainerSandbox of(String image, SandboxUser user, List<Mount> mounts, boolean privateNetwork) throws IOException, InterruptedException {
     String engine = Stream.of("podman", "docker").filter(name -> HostCommand.find(name).isPresent()).findFirst()
         .orElseThrow(() -> new IOException("neither podman nor docker is on the PATH"));
     String[] inspect = {engine, "image", "inspect", "--format", "{{.Id}}{{range .RepoDigests}} {{.}}{{end}}", "--", image};
@@ -39,7 +48,7 @@ final class ContainerSandbox implements Sandbox {
     }
     List<String> names = List.of(found.split(" "));
     String id = "sha256:" + names.get(0).replace("sha256:", "");
-    return new ContainerSandbox(engine, id, names.size() > 1 ? names.get(1) : id, user, mounts);
+    return new ContainerSandbox(engine, id, names.size() > 1 ? names.get(1) : id, user, mounts, privateNetwork);
   }
 
   @Override
@@ -63,8 +72,15 @@ final class ContainerSandbox implements Sandbox {
     List<String> line =
         new ArrayList<>(List.of(engine, "run", "--rm", "--interactive", "--pull=never", "--log-driver=none", "--name", workspace.name(),
             "--user", user.owner(), "--cap-drop=ALL", "--security-opt=no-new-privileges"));
-    if (!network) {
+    if (!network || privateNetwork) {
       line.add("--network=none");
+    }
+    if (network && privateNetwork) {
+      line.add("--hostname=localhost");
+      Path resolver = PrivateNetwork.writeResolverFile(workspace);
+      if (mounts.stream().noneMatch(mount -> mount.target().equals(ResolverFile.PATH))) {
+        line.addAll(List.of("--volume", resolver + ":" + ResolverFile.PATH + ":ro,Z"));
+      }
     }
     if (podman) {
       // Podman would pass on the worker's proxy variables, which can hold passwords.
@@ -72,6 +88,9 @@ final class ContainerSandbox implements Sandbox {
       if (!user.replacesRoot()) {
         line.add("--userns=keep-id");
       }
+    } else {
+      // A name without a value unsets the variable, because restrict removes it from the client's environment.
+      PROXY_VARIABLES.forEach(name -> line.addAll(List.of("--env", name)));
     }
     for (Mount mount : workspace.isolate(user, podman ? mounts : mounts.stream().map(Mount::asCopy).toList())) {
       // Z relabels for SELinux, which only the workspace's own files may be.
@@ -87,8 +106,43 @@ final class ContainerSandbox implements Sandbox {
   }
 
   @Override
+  public boolean sharesNetwork() {
+    return !privateNetwork;
+  }
+
+  @Override
+  public Runnable connect(ProcessHandle process, Workspace workspace) throws IOException, InterruptedException {
+    while (process.isAlive()) {
+      long pid = runningProcess(workspace);
+      if (pid != 0) {
+        // The ID from an engine in a virtual machine or on another host names an unrelated process here, whose routes must not change.
+        Path script = Path.of("/proc/" + pid + "/root" + SCRIPT);
+        if (!Files.exists(script) || !Files.isSameFile(script, workspace.script())) {
+          throw new IOException("the worker cannot access the container's process");
+        }
+        return PrivateNetwork.connect(pid, user, workspace, List.of());
+      }
+      Thread.sleep(INSPECT_INTERVAL.toMillis());
+    }
+    return () -> {};
+  }
+
+  /** Returns the ID of the container's first process, or 0 if the container is not running yet. */
+  private long runningProcess(Workspace workspace) throws InterruptedException {
+    try {
+      return Long.parseLong(
+          HostCommand.run(engine, "container", "inspect", "--format", "{{if .State.Running}}{{.State.Pid}}{{else}}0{{end}}", workspace.name()));
+    } catch (IOException notCreated) {
+      return 0;
+    }
+  }
+
+  @Override
   public void restrict(Map<String, String> environment) {
     environment.remove("AGWP_TOKEN");
+    if (!engine.equals("podman")) {
+      PROXY_VARIABLES.forEach(environment::remove);
+    }
   }
 
   @Override

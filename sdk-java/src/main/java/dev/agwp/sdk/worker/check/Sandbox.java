@@ -31,12 +31,12 @@ interface Sandbox {
   /** Prepares the workspace, and returns the host's command that runs {@code command} in the sandbox. */
   List<String> prepare(Workspace workspace, boolean network, List<String> command) throws IOException, InterruptedException;
 
-  /** Returns whether a script with network access shares its ports with other scripts. */
+  /** Returns whether a script with network access can reach the worker's machine and other scripts. */
   default boolean sharesNetwork() {
     return false;
   }
 
-  /** Gives a started sandbox the network access that {@link #prepare} was asked for, and returns how to end it. */
+  /** Connects a started sandbox that does not share the network to its {@link PrivateNetwork}, and returns how to disconnect it. */
   default Runnable connect(ProcessHandle process, Workspace workspace) throws IOException, InterruptedException {
     return () -> {};
   }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.agwp.sdk.worker.git.GitCheckout;
 import dev.agwp.sdk.worker.process.ProcessTree;
+import dev.agwp.spec.check.SetupFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -39,9 +40,10 @@ final class ScriptLauncher {
    * Returns the script's exit status, or nothing after a timeout. No process of the script is left when this method ends.
    *
    * @throws IOException if the sandbox did not start the script
+   * @throws SetupException if the script needs network access, and the sandbox cannot provide it safely
    */
   OptionalInt run(Workspace workspace, boolean network, Map<String, String> variables, Duration timeout, OutputStream log)
-      throws IOException, InterruptedException {
+      throws IOException, SetupException, InterruptedException {
     StartMarker output = new StartMarker(log);
     List<String> launcher = new ArrayList<>(List.of("bash", "-c", LAUNCHER, "launcher", output.text()));
     launcher.addAll(sandbox.isolates() ? List.of(Sandbox.CHECKOUT.toString(), Sandbox.SCRIPT.toString(), String.valueOf(killGrace.toMillis() / 100))
@@ -57,8 +59,8 @@ final class ScriptLauncher {
     Runnable disconnect = () -> {};
     try (process) {
       reader.start();
-      if (network) {
-        disconnect = sandbox.connect(process.handle(), workspace);
+      if (network && !sandbox.sharesNetwork()) {
+        disconnect = connect(process, workspace);
       }
       sendVariables(process.stdin(), sandbox.variables(workspace), variables);
       try {
@@ -81,6 +83,18 @@ final class ScriptLauncher {
       Thread.sleep(EXIT_MARGIN.toMillis());
     }
     return status;
+  }
+
+  /** The launcher waits for its variables, so the script cannot use the network before this method has restricted it. */
+  private Runnable connect(ProcessTree process, Workspace workspace) throws SetupException, InterruptedException {
+    try {
+      return sandbox.connect(process.handle(), workspace);
+    } catch (IOException failure) {
+      stop(process, workspace);
+      throw new SetupException(SetupFailure.NETWORK_UNAVAILABLE,
+          "the worker cannot isolate a check with network: true (" + String.valueOf(failure.getMessage()).replace('\n', ' ') + "). "
+              + PrivateNetwork.REMEDY);
+    }
   }
 
   private static void sendVariables(OutputStream input, Map<String, String> defaults, Map<String, String> variables) {

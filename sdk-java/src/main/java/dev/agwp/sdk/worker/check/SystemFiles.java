@@ -50,7 +50,7 @@ final class SystemFiles {
         files.maskPrivateFiles(directory);
       }
     }
-    Path resolver = realPath(ETC.resolve("resolv.conf"));
+    Path resolver = realPath(ResolverFile.PATH);
     if (network && !contains(resolver)) {
       files.arguments.addAll(List.of("--dir", String.valueOf(resolver.getParent())));
       files.show(resolver);

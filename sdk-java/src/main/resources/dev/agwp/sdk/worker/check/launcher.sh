@@ -2,7 +2,10 @@
 # The first process in a sandbox. Arguments: START_MARKER CHECKOUT SCRIPT [GRACE_TENTHS_OF_A_SECOND].
 # Standard input holds the script's variables, each terminated by NUL, and then an empty one. Unlike arguments, no other process can see them there.
 agwp_variables=()
-while IFS= read -r -d '' agwp_variable && [ -n "$agwp_variable" ]; do
+while :; do
+  # Input that ends early means that the worker has not finished the sandbox.
+  IFS= read -r -d '' agwp_variable || exit
+  [ -n "$agwp_variable" ] || break
   agwp_variables+=("$agwp_variable")
 done
 cd "$2" || exit
