@@ -26,7 +26,7 @@ final class ReuseTest {
         web:
           inputs: [web]
           run: |
-            [ "$(ls -A) ${AGWP_COMMIT-none}" = "web none" ]
+            [ "$(ls | xargs) ${AGWP_COMMIT-none}" = "smoke.sh web none" ]
             [ "$(cat web/page)" = ok ]
         build: {inputs: [api], run: mkdir dist && cp api/main dist, artifacts: [dist]}
         smoke: {inputs: [smoke.sh], after: [build], run: bash smoke.sh}
@@ -37,10 +37,10 @@ final class ReuseTest {
   ReuseTest(@TempDir Path directory) throws IOException {
     Command.installed("bwrap", "bubblewrap");
     site = new GateSite(directory);
-    // An ordinary checkout would end the page with CRLF, because of a file that is not among the inputs.
+    // An ordinary checkout would end the page with CRLF, because of a setting that is not among the inputs.
     site.shell("""
         mkdir web api && echo ok > web/page && echo 'echo v1' > api/main && chmod +x api/main && echo notes > api/notes
-        echo dist/main > smoke.sh && echo 'page text eol=crlf' > .gitattributes && git config --global core.safecrlf false
+        echo dist/main > smoke.sh && git config --global core.autocrlf true && git config core.autocrlf false
         """);
     site.commit(CHECKS);
   }
@@ -66,7 +66,7 @@ final class ReuseTest {
         .containsPattern("smoke +passed .* reused from " + site.shell("git rev-parse --short=12 HEAD~")).endsWith("3 checks passed, 2 reused.");
     assertThat(site.expect(1, VERIFY.replace("out", "first"))).contains("and the inputs differ", "NOT VERIFIED").endsWith(": web\n");
 
-    site.shell("git checkout -q -b base HEAD~ && touch README && git add . && git commit -qm Base && git checkout -q main && git rebase -q base");
+    site.shell("git checkout -q -b base HEAD~ && mkdir docs && touch docs/README && git add . && git commit -qm Base && git rebase -q base main");
     assertThat(ran("")).isEmpty();
     site.expect(0, VERIFY);
     assertThat(site.expect(1, VERIFY + " --reuse-within 1s")).contains("the reused result is older than 1s");
@@ -136,6 +136,26 @@ final class ReuseTest {
 
     site.commit(CHECKS.replace("[api]", "[api, lib]"));
     assertThat(site.expect(2, "agwp gate --local")).contains("checks.yaml:7: no file of the commit matches the input lib");
+  }
+
+  @Test
+  void inputs_hide_neither_a_stale_generated_file_nor_a_parent_directory_setting() throws IOException {
+    site.startServer();
+    site.worker("--run-checks --concurrency 2");
+    site.shell("echo 'exit 1' > settings");
+    site.commit("""
+        checks:
+          generated:
+            inputs: [web]
+            run: |
+              echo new > web/page
+              test -z "$(git status --porcelain)"
+          configured: {inputs: [api], run: "if [ -f settings ]; then sh settings; fi"}
+        """);
+    assertThat(site.expect(1, "agwp gate --timeout 2m")).contains("Failed: generated, configured.");
+
+    change("echo new > web/page; echo 'exit 0' > settings");
+    assertThat(ran("")).containsExactly("generated", "configured");
   }
 
   private void change(String script) {

@@ -143,7 +143,7 @@ public final class CheckStatement {
       return Optional.of(difference);
     }
     Optional<String> digest = inputs.of(expected, received());
-    return digest.equals(Optional.of(digest(fields.path("input_digest")))) ? Optional.empty()
+    return inputs.matches(expected, received(), digest(fields.path("input_digest"))) ? Optional.empty()
         : Optional.of(difference + (digest.isPresent() ? ", and the inputs differ" : ", and its inputs are not in this repository"));
   }
 

@@ -12,6 +12,7 @@ import dev.agwp.server.cli.InvalidInputException;
 import dev.agwp.server.cli.YamlDocument;
 import dev.agwp.server.problem.Suggestions;
 import dev.agwp.spec.Contract;
+import dev.agwp.spec.check.InputDigest;
 import dev.agwp.spec.check.RunSpec;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
@@ -66,6 +67,10 @@ public final class ChecksFile {
   public String digest() {
     ObjectNode checks = JsonNodeFactory.instance.objectNode();
     sorted.forEach((name, check) -> checks.set(name, check.optional() ? check.fields().deepCopy().put("optional", true) : check.fields()));
+    if (sorted.values().stream().anyMatch(Check::hasInputs)) {
+      // A run with another version saw other files, so a gate must not resume it. No check's name has a space.
+      checks.put("input digest", InputDigest.VERSION);
+    }
     return CanonicalJson.verbatimDigest(withSortedKeys(checks));
   }
 

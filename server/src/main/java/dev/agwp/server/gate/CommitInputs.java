@@ -42,6 +42,15 @@ public final class CommitInputs implements InputDigests {
     }
   }
 
+  /** Also accepts version 1, so that stored statements verify. A gate never reuses one, because it looks results up by {@link #of}. */
+  @Override
+  public boolean matches(Check check, Map<String, String> received, String digest) {
+    return of(check, received)
+        .filter(current -> digest.equals(current)
+            || digest.equals(InputDigest.ofVersion1(check.name(), check.payload(), received, tree.orElseThrow())))
+        .isPresent();
+  }
+
   private Optional<List<GitTree.Entry>> files(Check check) {
     if (!check.hasInputs()) {
       return Optional.empty();

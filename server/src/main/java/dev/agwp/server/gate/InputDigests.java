@@ -11,4 +11,9 @@ public interface InputDigests {
    * @param received the digest of the artifacts that it receives, by the name of their check
    */
   Optional<String> of(Check check, Map<String, String> received);
+
+  /** Returns whether a statement's digest is that of the check's inputs. */
+  default boolean matches(Check check, Map<String, String> received, String digest) {
+    return of(check, received).filter(digest::equals).isPresent();
+  }
 }

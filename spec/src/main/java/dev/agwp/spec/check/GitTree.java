@@ -4,12 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** The files, links and submodules of a commit. */
 public final class GitTree {
   /** Git's arguments that print what {@link #parse} reads. The commit follows them. */
   public static final List<String> LIST = List.of("ls-tree", "-r", "-z", "--full-tree");
+
+  /** The digest covers a check's own definition, so a change to another check need not invalidate the result. */
+  private static final String CHECKS_FILE = "checks.yaml";
+  private static final byte[] SUBMODULE_MODE = "160000 ".getBytes(UTF_8);
 
   private final List<Entry> entries;
 
@@ -42,17 +48,48 @@ public final class GitTree {
   }
 
   /**
-   * Returns the entries that match a check's {@code inputs}, in git's order.
+   * Returns the entries that a check with these {@code inputs} sees, in git's order: the matches, and the files directly in their parent directories,
+   * where tools find their configuration.
    *
    * @throws IllegalArgumentException if a pattern matches nothing, because changes to the intended files would then go unnoticed
    */
   public List<Entry> select(List<String> inputs) {
-    PathPatterns patterns = new PathPatterns(inputs);
-    List<Entry> selected = entries.stream().filter(entry -> patterns.matches(entry.path)).toList();
-    List<String> unmatched = patterns.unmatched(selected.stream().map(Entry::path).toList());
-    if (!unmatched.isEmpty()) {
-      throw new IllegalArgumentException("no file of the commit matches the input " + String.join(", ", unmatched));
+    List<String> included = inputs.stream().filter(input -> !input.startsWith("!")).toList();
+    PathPatterns excluded = new PathPatterns(inputs.stream().filter(input -> input.startsWith("!")).map(input -> input.substring(1)).toList());
+    PathPatterns patterns = new PathPatterns(included.isEmpty() ? List.of("**") : included);
+    List<Entry> candidates = entries.stream().filter(entry -> !excluded.matches(entry.path)).toList();
+    Set<String> matches = new HashSet<>();
+    Set<String> parents = new HashSet<>();
+    for (Entry entry : candidates) {
+      if (patterns.matches(entry.path)) {
+        matches.add(entry.path);
+        String directory = parent(entry.path);
+        while (parents.add(directory)) {
+          directory = parent(directory);
+        }
+      }
     }
-    return selected;
+    List<String> unmatched = patterns.unmatched(matches);
+    if (!unmatched.isEmpty()) {
+      throw new IllegalArgumentException("no file of the commit " + (included.size() < inputs.size() ? "that is not excluded " : "")
+          + "matches the input " + String.join(", ", unmatched));
+    }
+    return candidates.stream().filter(entry -> matches.contains(entry.path)
+        || (parents.contains(parent(entry.path)) && !entry.path.equals(CHECKS_FILE) && !isSubmodule(entry))).toList();
+  }
+
+  /** Returns only the entries that match the patterns, in git's order. */
+  List<Entry> matching(List<String> inputs) {
+    PathPatterns patterns = new PathPatterns(inputs);
+    return entries.stream().filter(entry -> patterns.matches(entry.path)).toList();
+  }
+
+  /** The root is the empty string, and its own parent. */
+  private static String parent(String path) {
+    return path.substring(0, Math.max(0, path.lastIndexOf('/')));
+  }
+
+  private static boolean isSubmodule(Entry entry) {
+    return Arrays.equals(entry.record, 0, SUBMODULE_MODE.length, SUBMODULE_MODE, 0, SUBMODULE_MODE.length);
   }
 }

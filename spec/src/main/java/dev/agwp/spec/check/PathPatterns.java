@@ -24,14 +24,21 @@ public final class PathPatterns {
     this.entries = patterns.stream().map(PathPatterns::compile).toList();
   }
 
-  /** Removes {@code ./} at the start and {@code /} at the end, and reads {@code .} as everything. */
+  /** Removes {@code ./} at the start and {@code /} at the end, and reads {@code .} as everything. A leading {@code !} stays. */
   public static String normalize(String pattern) {
-    return pattern.matches("\\./?") ? "**" : pattern.replaceAll("^\\./|(?<=.)/$", "");
+    String prefix = pattern.startsWith("!") ? "!" : "";
+    String path = pattern.substring(prefix.length());
+    return prefix + (path.matches("\\./?") ? "**" : path.replaceAll("^\\./|(?<=.)/$", ""));
   }
 
   /** Returns what is wrong with a normalized pattern, as a phrase that follows it. */
   public static Optional<String> problem(String pattern) {
     return pattern.startsWith("!") ? Optional.of("cannot exclude files; list those to include") : ArtifactName.problem(pattern);
+  }
+
+  /** As {@link #problem}, for an entry of {@code inputs}, which excludes files if it starts with {@code !}. */
+  public static Optional<String> inputProblem(String pattern) {
+    return ArtifactName.problem(pattern.startsWith("!") ? pattern.substring(1) : pattern);
   }
 
   private static Entry compile(String pattern) {

@@ -80,7 +80,8 @@ public record RunSpec(String script, Map<String, String> env, List<String> secre
     return CHECKOUT_OPTIONS.containsAll(checkout) && retries >= 0 && retries <= MAX_RETRIES && timeoutSeconds > 0
         && Stream.concat(env.keySet().stream(), secrets.stream()).allMatch(VARIABLE_NAME.asMatchPredicate())
         && (files.inputs.isEmpty() || checkout.isEmpty())
-        && Stream.of(files.inputs, files.artifacts, files.junit).flatMap(List::stream).allMatch(pattern -> PathPatterns.problem(pattern).isEmpty())
+        && files.inputs.stream().allMatch(pattern -> PathPatterns.inputProblem(pattern).isEmpty())
+        && Stream.of(files.artifacts, files.junit).flatMap(List::stream).allMatch(pattern -> PathPatterns.problem(pattern).isEmpty())
         && env.values().stream().noneMatch(value -> value.contains("\0"));
   }
 

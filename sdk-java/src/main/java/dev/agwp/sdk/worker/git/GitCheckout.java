@@ -112,9 +112,9 @@ public final class GitCheckout {
   }
 
   /**
-   * Writes only the files that match a check's {@code inputs}, byte for byte as the commit has them, and no repository.
+   * Checks out only a check's {@code inputs}, as the one commit of a new repository.
    *
-   * @param scratch an empty directory for the repository
+   * @param scratch an empty directory for the whole commit, which the check must not see
    * @throws CommitNotFoundException if the repository lacks the commit
    * @throws IllegalArgumentException if an input matches no file
    */
@@ -136,13 +136,11 @@ public final class GitCheckout {
         out.write(file.record());
       }
     }
-    // This file overrides every other source of attributes, which the digest would not cover.
-    Files.writeString(Files.createDirectories(scratch.resolve(".git/info")).resolve("attributes"), "* -text -filter -ident -working-tree-encoding\n");
     git.run(ProcessBuilder.Redirect.from(listing.toFile()), "update-index", "-z", "--index-info");
     if (git.list("ls-files", "-z").size() != files.size()) {
       throw new IOException("git rejects a path among the inputs");
     }
-    git.run("checkout-index", "--all", "--prefix=" + directory + "/");
+    InputRepository.create(repository, killGrace, git, scratch, directory);
     List<String> incomplete = new ArrayList<>(lfsPointers(files.stream().map(GitTree.Entry::path).toList(), directory));
     files.stream().filter(file -> new String(file.record(), UTF_8).startsWith(SUBMODULE_MODE)).forEach(file -> incomplete.add(file.path()));
     return new Result(git.resolve(commit + "^{tree}"), files, describe(incomplete)
