@@ -1,7 +1,6 @@
 package dev.agwp.server.cli;
 
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.function.BiFunction;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -15,7 +14,7 @@ final class YamlExpansion {
   static final int MAX_DEPTH = 100;
   private static final int MAX_CHARACTERS = 64_000_000;
 
-  private final Map<Node, Size> sizes = new IdentityHashMap<>();
+  private final IdentityHashMap<Node, Size> sizes = new IdentityHashMap<>();
   private final BiFunction<Node, String, InvalidInputException> error;
 
   /** The characters include the path of each value, because the document stores a line number for each path. */

@@ -13,7 +13,7 @@ import java.util.Set;
  */
 final class IgnoredFailures {
   private static final Set<String> CLOSING = Set.of("then", "elif", "else", "fi", "do", "done", "esac", "}", ")", ";;", ";&", ";;&");
-  /** After {@code &&}, these show that the left side is a condition, as in {@code grep -q TODO file && exit 1}. */
+  /** After {@code &&}, these show that the left side is a condition, as in {@code grep -q password file && exit 1}. */
   private static final Set<String> JUMPS = Set.of("exit", "return", "break", "continue", "false");
 
   private final String script;
