@@ -83,8 +83,8 @@ final class RunChecksTest {
     site.shell("echo 'not: checks' > checks.yaml");
     site.worker("--run-checks");
 
-    assertThat(site.expect(0, GATE)).contains("The work tree has uncommitted changes");
-    assertThat(site.expect(0, VERIFY)).contains("Checks: checks.yaml of the commit itself");
+    assertThat(site.expect(0, GATE + " HEAD:checks.yaml")).contains("The work tree has uncommitted changes");
+    assertThat(site.expect(1, VERIFY)).contains("Checks: refs/heads/main:checks.yaml").endsWith(": unit\n");
     assertThat(site.expect(1, VERIFY + " --checks main:checks.yaml")).contains("Checks: main:checks.yaml", "differs from the commit's own");
     assertThat(site.expect(1, "agwp gate main:checks.yaml")).contains("differs from the commit's own", "Failed: unit.");
     assertThat(site.expect(2, "git tag main HEAD; " + VERIFY + " --checks main:checks.yaml")).contains("main is ambiguous");
@@ -94,6 +94,7 @@ final class RunChecksTest {
   @Test
   void an_unpushed_commit_and_a_worker_of_another_repository_are_explained() throws IOException {
     site.shell("git init -q --bare ../origin.git && git init -q --bare ../other.git && git remote add origin ../origin.git");
+    site.shell("git commit -q --allow-empty -m First && git push -q origin main");
     site.commit("checks: {lint: {run: exit 0}, unit: {run: exit 0, after: [lint]}}");
     Process other = site.worker("--run-checks --checkout ../other.git");
 
