@@ -226,8 +226,11 @@ final class LandTest {
     branch("good", "touch good");
     branch("next", "touch next");
     branch("bad", "touch left right");
+    branch("typo", "echo '  lint: {run: tset}' >> checks.yaml");
 
     assertThat(site.expect(1, "git push origin good:main")).contains("accepts only a proven commit");
+    site.shell("git push -q origin typo && agwp gate main:checks.yaml --commit typo --push-notes origin");
+    assertThat(site.expect(1, "git push origin typo:main")).contains("lint+own", "accepts only a proven commit");
     site.shell("git push -q origin good && agwp gate --commit good --notes && git push -q origin good:main refs/notes/agwp");
     assertThat(site.expect(1, "git push --force origin main")).contains("cannot be deleted or rewritten");
     assertThat(site.expect(1, "git push origin $(git commit-tree -p next -p good -m Merge good^{tree}):refs/heads/main")).contains("first parent");
