@@ -83,7 +83,14 @@ final class CheckArtifactsTest {
     Files.writeString(site.repository.resolve("report"), """
         <testsuite><testcase classname="cart" name="empty"/>
         <testcase classname="cart" name="total"><failure message="expected 6 with hunter2&amp;&quot;&lt;"/></testcase></testsuite>""");
-    site.commit("checks: {unit: {secrets: [TOKEN], run: mkdir out && cp report out/a.xml, junit: out, artifacts: out}}");
+    Files.writeString(site.repository.resolve("retries.xml"), """
+        <testsuite><testcase name="pay"><failure message="too slow"/></testcase><testcase name="pay"/></testsuite>""");
+    site.commit("""
+        checks:
+          unit: {secrets: [TOKEN], run: mkdir out && cp report out/a.xml, junit: out, artifacts: out}
+          retried: {run: cp retries.xml a.xml, junit: a.xml}
+          namesakes: {run: cp retries.xml a.xml; exit 1, junit: a.xml}
+        """);
     site.environment.put("TOKEN", "hunter2&\"<");
     site.worker("--run-checks --secret TOKEN");
 
@@ -95,6 +102,10 @@ final class CheckArtifactsTest {
         XPathFactory.newInstance().newXPath().evaluate("concat(//testsuite[@name='unit']/@tests, ' ', //testcase[@name='total']/failure/@message)",
             new InputSource(site.directory.resolve("junit.xml").toUri().toString())))
         .isEqualTo("2 expected 6 with ***");
+    assertThat(gate).contains("Failed: unit, namesakes. Flaky: retried.", "test pay failed").doesNotContain("the JUnit report has");
+    assertThat(XPathFactory.newInstance().newXPath().evaluate(
+        "concat(//testsuite[@name='retried']/@failures, //testsuite[@name='namesakes']/@failures, //testcase[@name='pay']/flakyFailure/@message)",
+        new InputSource(site.directory.resolve("junit.xml").toUri().toString()))).isEqualTo("01too slow");
     assertThat(site.shell("agwp jobs list --json")).contains("\"summary\":\"1 of 2 tests failed").doesNotContain("hunter2");
   }
 }

@@ -95,8 +95,8 @@ final class SecretOutputTest {
   void secret_in_the_name_of_a_file_is_masked_in_the_result() throws IOException {
     Job job = runCheck("mkdir out; echo broken > out/$DEPLOY_TOKEN.xml; ln -s /etc/hostname link-$DEPLOY_TOKEN", List.of("out"), List.of("link-*"));
 
-    assertThat(job.getResult().toString()).contains("link-***");
-    assertThat(attestation(job)).contains("out/***.xml is not a JUnit report").doesNotContain("token-value");
+    assertThat(job.getResult().toString()).contains("link-***", "out/***.xml").doesNotContain("token-value");
+    assertThat(attestation(job)).doesNotContain("token-value");
   }
 
   @Test

@@ -1,106 +1,81 @@
 package dev.agwp.sdk.worker.check;
 
-import dev.agwp.sdk.worker.process.RedactingStream;
-import dev.agwp.spec.check.JunitXml;
 import dev.agwp.spec.check.PathPatterns;
 import dev.agwp.spec.check.SignedArtifact;
-import dev.agwp.spec.check.TestCase;
 import dev.agwp.spec.check.TestSummary;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The artifacts and test reports of one try, after its script has ended. */
 final class CheckOutputs {
+  private static final int MAX_PROBLEMS = 3;
+
   private final CheckJob job;
-  private final Workspace workspace;
   private final Map<String, Path> artifacts = new TreeMap<>();
   private final Map<String, Path> reports = new TreeMap<>();
-  private final List<TestCase> tests = new ArrayList<>();
-  private final List<String> warnings = new ArrayList<>();
-  private Optional<String> problem = Optional.empty();
+  private final Optional<TestSummary> tests;
+  private final List<String> problems = new ArrayList<>();
+  private final List<String> leaks = new ArrayList<>();
 
-  /** Finds the files and reads the reports. */
-  CheckOutputs(CheckJob job, Workspace workspace) {
+  /** Finds the files and reads the reports. {@code variables} is the script's environment, which has the requested secrets. */
+  CheckOutputs(CheckJob job, Workspace workspace, Map<String, String> variables, boolean scriptPassed) throws IOException {
     this.job = job;
-    this.workspace = workspace;
+    Map<String, String> secrets = new TreeMap<>(variables);
+    secrets.keySet().retainAll(job.spec().secrets());
+    findArtifacts(workspace, new SecretScanner(secrets));
+    TestReports found = new TestReports(job, workspace);
+    found.problem().ifPresent(problems::add);
+    // A report that is also among the artifacts is passed on unmasked, under its own name.
+    found.maskedCopies().forEach((name, copy) -> reports.put(job.mask(artifacts.containsKey(name) ? name + ".junit" : name), copy));
+    tests = found.summary(scriptPassed);
+    if (!scriptPassed) {
+      for (String leak : leaks) {
+        job.remark("Warning: " + leak + ".");
+      }
+    }
+  }
+
+  /** Each file is searched completely before the upload starts, so the server receives no part of a file with a secret. */
+  private void findArtifacts(Workspace workspace, SecretScanner scanner) {
     try {
       PathPatterns patterns = new PathPatterns(job.spec().files().artifacts());
-      artifacts.putAll(OutputFiles.find(workspace.checkout(), patterns));
-      problem = patterns.unmatched(artifacts.keySet()).stream().findFirst().map(pattern -> "no file matches the artifact " + pattern);
+      Map<String, Path> found = OutputFiles.find(workspace.checkout(), patterns);
+      for (Map.Entry<String, Path> file : found.entrySet()) {
+        scanner.find(file.getKey(), file.getValue()).ifPresentOrElse(
+            secret -> leaks.add("the artifact " + file.getKey() + " contains the secret " + secret
+                + " and is not stored; keep the secret out of the file, or the file out of artifacts"),
+            () -> artifacts.put(file.getKey(), file.getValue()));
+      }
+      problems.addAll(leaks);
+      patterns.unmatched(found.keySet()).stream().findFirst().ifPresent(pattern -> problems.add("no file matches the artifact " + pattern));
     } catch (IOException invalid) {
-      problem = Optional.of("among the artifacts, " + invalid.getMessage());
+      problems.add("among the artifacts, " + invalid.getMessage());
     }
-    if (!job.spec().files().junit().isEmpty()) {
-      readReports();
-    }
-  }
-
-  private void readReports() {
-    try {
-      Map<String, Path> found = OutputFiles.find(workspace.checkout(), new PathPatterns(job.spec().files().junit()));
-      // A directory of reports also has other files.
-      found.keySet().removeIf(name -> !name.endsWith(".xml") && !job.spec().files().junit().contains(name));
-      found.forEach(this::readReport);
-      if (found.isEmpty()) {
-        warnings.add("no file matches junit: " + String.join(", ", job.spec().files().junit()));
-      }
-    } catch (IOException invalid) {
-      warnings.add("among the JUnit files, " + invalid.getMessage());
-    }
-  }
-
-  /** Reports hold the output of tests, so they are masked like the log. */
-  private void readReport(String name, Path file) {
-    Path masked = workspace.file("junit-" + reports.size());
-    try {
-      Set<String> secrets = job.maskedValues().get().stream().flatMap(XmlSpellings::of).collect(Collectors.toSet());
-      try (OutputStream copy = Files.newOutputStream(masked); OutputStream masking = new RedactingStream(() -> secrets, List.of(copy))) {
-        Files.copy(file, masking);
-      }
-      try (InputStream content = Files.newInputStream(masked)) {
-        TestCase.separateRuns(JunitXml.read(content)).forEach(test -> tests.add(job.storesOutput() ? test : withoutOutput(test)));
-      }
-      // A report that is also among the artifacts is passed on unmasked, under its own name.
-      reports.put(artifacts.containsKey(name) ? name + ".junit" : name, masked);
-    } catch (IOException malformed) {
-      warnings.add(name + " is not a JUnit report: " + malformed.getMessage());
-    }
-  }
-
-  private static TestCase withoutOutput(TestCase test) {
-    return new TestCase(test.className(), test.name(), test.seconds(), test.result(), "", "");
   }
 
   /** Returns why the check fails even if its script has passed. */
   Optional<String> problem() {
-    return problem.map(job::mask).or(() -> tests().filter(summary -> summary.failed() > 0).map(TestSummary::headline));
+    return problems.isEmpty() ? tests.filter(summary -> summary.failed() > 0).map(TestSummary::headline)
+        : Optional.of(job.mask(problems.stream().limit(MAX_PROBLEMS).collect(Collectors.joining("; also, "))));
   }
 
   Optional<TestSummary> tests() {
-    return reports.isEmpty() ? Optional.empty() : Optional.of(TestSummary.of(tests));
+    return tests;
   }
 
-  List<String> warnings() {
-    return warnings.stream().map(job::mask).toList();
-  }
-
-  /** Uploads the files. If the server rejects an artifact, that becomes the {@link #problem}. */
+  /** Uploads the files. If the server rejects an artifact, that becomes part of the {@link #problem}. */
   List<SignedArtifact> upload() throws IOException {
     List<SignedArtifact> uploaded = new ArrayList<>();
     try {
       upload(artifacts, SignedArtifact.FILE, uploaded);
     } catch (ArtifactStore.RejectedException rejected) {
-      problem = Optional.ofNullable(rejected.getMessage());
+      problems.add(0, String.valueOf(rejected.getMessage()));
       return uploaded;
     }
     try {

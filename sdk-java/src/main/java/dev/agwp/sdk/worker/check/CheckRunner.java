@@ -106,9 +106,7 @@ public final class CheckRunner {
       warn(job, files.warnings());
       OptionalInt status = launcher.run(workspace, spec.network(), variables, Duration.ofSeconds(spec.timeoutSeconds()), job.log());
       boolean scriptPassed = status.orElse(1) == 0;
-      CheckOutputs outputs = new CheckOutputs(job, workspace);
-      List<String> outputWarnings = scriptPassed ? outputs.warnings() : List.of();
-      warn(job, outputWarnings);
+      CheckOutputs outputs = new CheckOutputs(job, workspace, variables, scriptPassed);
       boolean passed = scriptPassed && outputs.problem().isEmpty();
       List<SignedArtifact> artifacts = passed || tries > spec.retries() ? upload(job, outputs, passed) : List.of();
 
@@ -124,7 +122,7 @@ public final class CheckRunner {
         fields.put("artifacts", artifacts.stream().map(SignedArtifact::toJson).toList());
       }
       return new CheckResult(status.orElse(CheckResult.TIMEOUT_STATUS), status.isEmpty(), tries, outputs.problem().filter(problem -> scriptPassed),
-          outputs.tests(), fields, Stream.concat(files.warnings().stream(), outputWarnings.stream()).toList());
+          outputs.tests(), fields, files.warnings());
     } catch (IOException failure) {
       throw new SetupException(SetupFailure.SANDBOX_FAILED, "cannot start the sandbox (" + sandbox.name() + "): " + failure.getMessage());
     }
