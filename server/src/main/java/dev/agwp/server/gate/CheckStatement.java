@@ -87,6 +87,16 @@ public final class CheckStatement {
     }
   }
 
+  boolean hasFailed() {
+    return fields.path("result").asText().equals("FAILED");
+  }
+
+  /** Returns whether this run ended after the other one. The SDKs record no time, but the server's job IDs sort by creation. */
+  boolean isNewerThan(CheckStatement other) {
+    return finishedAt().flatMap(time -> other.finishedAt().map(time::compareTo))
+        .orElseGet(() -> fields.path("job_id").asText().compareTo(other.fields.path("job_id").asText())) > 0;
+  }
+
   public List<SignedArtifact> artifacts() {
     return fields.path("artifacts").valueStream().map(SignedArtifact::of).toList();
   }

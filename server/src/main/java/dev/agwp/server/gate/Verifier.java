@@ -96,18 +96,40 @@ public final class Verifier {
     List<Finding> findings = new ArrayList<>();
     for (Check check : checks) {
       Finding finding = new Finding(check, new ArrayList<>(), new LinkedHashMap<>());
+      List<Candidate> failures = new ArrayList<>();
       candidates.stream().filter(candidate -> candidate.statement().check().equals(check.name())).forEach(candidate -> {
-        List<String> problems = problems(check, commit, candidate, candidate.statement().differences(check, commit, inputs, passed));
+        List<String> differences = candidate.statement().differences(check, commit, inputs, passed);
+        List<String> problems = problems(check, commit, candidate, differences);
         if (problems.isEmpty()) {
           finding.accepted().add(candidate);
         } else {
           finding.rejected().put(candidate.name(), String.join("; ", problems));
         }
+        // If the result is the only difference, this very check has failed.
+        if (candidate.signer().isPresent() && candidate.statement().hasFailed() && differences.size() == 1) {
+          failures.add(candidate);
+        }
       });
+      letNewestDecide(finding, failures);
       passed.put(check.name(), finding.accepted().stream().map(Candidate::statement).toList());
       findings.add(finding);
     }
     return findings;
+  }
+
+  /** Rejects the passes unless one is newer than every failure, and lists that one first. Other checks may have used an older one's artifacts. */
+  private static void letNewestDecide(Finding finding, List<Candidate> failures) {
+    List<Candidate> passes = finding.accepted();
+    Optional<Candidate> newest = Stream.concat(failures.stream(), passes.stream())
+        .reduce((first, second) -> second.statement().isNewerThan(first.statement()) ? second : first);
+    newest.ifPresent(result -> {
+      if (passes.remove(result)) {
+        passes.add(0, result);
+      } else {
+        passes.forEach(pass -> finding.rejected().put(pass.name(), "a newer run failed (" + result.name() + ")"));
+        passes.clear();
+      }
+    });
   }
 
   private List<String> problems(Check check, GitCommit commit, Candidate candidate, List<String> differences) {

@@ -84,6 +84,37 @@ final class VerifyCommandTest {
     assertThat(verifyChecks("scan: {queue: ci}", "--allow-unsandboxed-check=scan")).extracting(Ran::status).isEqualTo(2);
   }
 
+  @Test
+  void newest_signed_result_of_the_same_check_decides() throws IOException {
+    write("pass.json", signer, "unit", "PASSED", "j9", finishedAt(2));
+    write("older.json", signer, "unit", "FAILED", "j8", finishedAt(1));
+    write("untrusted.json", Signer.ed25519(), "unit", "FAILED", "j7", finishedAt(9));
+    write("other-definition.json", signer, "unit", "FAILED", "j6", finishedAt(9) + "\"job_type\": \"other\", ");
+    assertThat(verify("payload: {}").status()).isZero();
+
+    write("newer.json", signer, "unit", "FAILED", "j5", finishedAt(3));
+    Ran failed = verify("payload: {}");
+    assertThat(failed.status()).isOne();
+    assertThat(failed.out()).contains("pass.json: a newer run failed (newer.json)");
+
+    write("rerun.json", signer, "unit", "PASSED", "j4", finishedAt(4));
+    assertThat(verify("payload: {}").out()).contains("unit  verified  rerun.json");
+  }
+
+  @Test
+  void results_without_a_time_are_ordered_by_job() throws IOException {
+    write("c.json", signer, "unit", "PASSED", "j1", "");
+    write("b.json", signer, "unit", "FAILED", "j2", "");
+    assertThat(verify("payload: {}").status()).isOne();
+
+    write("a.json", signer, "unit", "PASSED", "j3", "");
+    assertThat(verify("payload: {}").status()).isZero();
+  }
+
+  private static String finishedAt(int day) {
+    return "\"finished_at\": \"2026-01-0" + day + "T00:00:00Z\", ";
+  }
+
   private static String digest(String field, String json) {
     return "\"" + field + "\": {\"sha256\": \"" + Sha256.hex(json.getBytes(UTF_8)) + "\"}, ";
   }
