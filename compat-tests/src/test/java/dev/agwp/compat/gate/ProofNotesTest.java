@@ -45,4 +45,17 @@ final class ProofNotesTest {
     site.shell("git -C ../origin.git config agwp.allowUnsandboxedCheck \"scan=$PWD/../worker.pub\"");
     assertThat(site.expect(0, "agwp land --onto main --key ../other.pub --allow-unsandboxed-check scan=../worker.pub")).contains("Landed on main");
   }
+
+  @Test
+  void timeout_ends_a_stalled_push_and_a_later_failure_overrides_the_pass() {
+    String verify = "agwp verify --notes HEAD --key ../worker.pub --allow-unsandboxed";
+    site.shell("git config remote.origin.receivepack 'sleep 100; git-receive-pack' && agwp gate");
+
+    assertThat(site.expect(2, "timeout -s KILL 60 agwp gate --timeout 5s --push-notes origin")).contains("Timed out after 5s");
+    site.expect(0, verify);
+
+    site.shell("rm ../healthy && agwp jobs rerun \"$(agwp jobs list --json | grep -o '\"job_id\":\"[^\"]*' | head -n 1 | cut -d '\"' -f 4)\"");
+    site.expect(1, "agwp gate --notes");
+    assertThat(site.expect(1, verify)).contains("a newer run failed");
+  }
 }

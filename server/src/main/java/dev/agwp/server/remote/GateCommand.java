@@ -179,6 +179,7 @@ final class GateCommand extends RemoteCommand {
     Optional<AttestationDirectory> directory = attestationDirectory.map(AttestationDirectory::new);
     CommitRun run = new CommitRun(required, checks -> display(command(), json, checks));
     CommitResult result = run.run(backend, requests, stop);
+    result = storesNotes() ? storeNotes(result, stop) : result;
     stop.disarm();
     Map<String, String> files = Map.of();
     try {
@@ -186,7 +187,6 @@ final class GateCommand extends RemoteCommand {
     } catch (IOException unwritable) {
       result = result.withError("Cannot write the attestation " + unwritable.getMessage() + ".");
     }
-    result = storesNotes() ? storeNotes(result) : result;
     run.finish(result, savesStatements());
     GateResult last = result.last();
     if (!rerunFailed && !local.isEnabled() && GateHints.canRerun(last)) {
@@ -204,7 +204,9 @@ final class GateCommand extends RemoteCommand {
     return notes || notesRemote.isPresent();
   }
 
-  private CommitResult storeNotes(CommitResult result) {
+  private CommitResult storeNotes(CommitResult result, StopRequest stop) {
+    // After a timeout the notes are still stored, but git gets only its grace period.
+    stop.interruptAgain();
     List<String> lines = ProofNotes.linesOf(result.attestations().values());
     try {
       if (!lines.isEmpty()) {
@@ -213,7 +215,7 @@ final class GateCommand extends RemoteCommand {
       }
       return result;
     } catch (InvalidInputException failed) {
-      return result.withError(String.valueOf(failed.getMessage()));
+      return result.withError(stop.reason().map(reason -> reason + " ").orElse("") + failed.getMessage());
     }
   }
 

@@ -46,6 +46,13 @@ final class StopRequest {
     return reason.filter(why -> !why.equals(INTERRUPTED)).isPresent();
   }
 
+  /** Repeats the interrupt if a stop was requested, because {@link #disarm} has cleared it. */
+  synchronized void interruptAgain() {
+    if (reason.isPresent()) {
+      thread.interrupt();
+    }
+  }
+
   /** Ends the phase that can be interrupted, and clears a pending interrupt. */
   synchronized void disarm() {
     armed = false;
