@@ -121,7 +121,7 @@ final class RunKeys {
     }
     return pointers.stream().map(pointer -> {
       String pattern = PathPatterns.normalize(text(pointer));
-      PathPatterns.problem(pattern).ifPresent(problem -> {
+      (key.equals("inputs") ? PathPatterns.inputProblem(pattern) : PathPatterns.problem(pattern)).ifPresent(problem -> {
         throw document.error(pointer, "the path " + pattern + " in " + key + " of check " + entry.name() + " " + problem);
       });
       return pattern;

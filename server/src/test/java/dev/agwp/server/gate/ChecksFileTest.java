@@ -141,7 +141,7 @@ final class ChecksFileTest {
       checks:|  a:|    run:|      echo building|      false => 3: run of check a has several lines
       checks:|  a: {run: x, inputs: [src], checkout: [history]} => 2: inputs of check a cannot be combined with checkout
       checks:|  a:|    run: x|    artifacts:|      - ../up => 5: the path ../up in artifacts of check a must be a relative path
-      checks:|  a: {run: x, inputs: ["!docs"]} => 2: the path !docs in inputs of check a cannot exclude files
+      checks:|  a: {run: x, artifacts: ["!docs"]} => 2: the path !docs in artifacts of check a cannot exclude files
       checks:|  a: {run: x, network: yes} => 2: network of check a must be true or false
       checks:|  a: {run: x, checkout: [submodule]} => 2: checkout of check a has the unknown value submodule; did you mean submodules?
       checks:|  a:|    run: x|    env:|      AGWP_COMMIT: x => 5: AGWP_COMMIT cannot be a variable

@@ -2,6 +2,7 @@ package dev.agwp.server.gate;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agwp.attestation.Sha256;
 import dev.agwp.server.remote.Agwp;
@@ -24,6 +25,13 @@ final class InputsTest {
 
   @TempDir
   private Path directory;
+
+  @Test
+  void exclusions_are_normalized_and_validated() {
+    assertThat(parse("checks: {unit: {inputs: [src, '!./docs/'], run: make}}").checks().get(0).files().inputs()).containsExactly("!docs", "src");
+    assertThatThrownBy(() -> parse("checks: {unit: {inputs: [src, '!../docs'], run: make}}")).hasMessageContaining("must be a relative path");
+    assertThatThrownBy(() -> parse("checks: {unit: {inputs: [src, '!'], run: make}}")).hasMessageContaining("must be a relative path");
+  }
 
   @Test
   void gate_does_not_resume_a_run_with_the_first_digest_version() {

@@ -15,8 +15,9 @@ import java.util.Optional;
  *
  * @param types the names of the project types that have checks
  * @param typesWithoutChecks the names of those that were recognized, but have nothing to run
+ * @param excludeMarkdown whether the checks can do without the Markdown files in the root
  */
-record ChecksTemplate(List<SuggestedCheck> checks, List<String> types, List<String> typesWithoutChecks) {
+record ChecksTemplate(List<SuggestedCheck> checks, List<String> types, List<String> typesWithoutChecks, boolean excludeMarkdown) {
   private static final List<ProjectType> TYPES =
       List.of(new MavenProject(), new GradleProject(), new NodeProject(), new PythonProject(), new GoProject(), new CargoProject());
   /** Beside another build tool, a Makefile usually runs the same tests, and its other targets need tools that a worker may lack. */
@@ -44,7 +45,7 @@ record ChecksTemplate(List<SuggestedCheck> checks, List<String> types, List<Stri
       checks.add(check);
       types.add("OpenAPI");
     });
-    return new ChecksTemplate(checks, types, empty);
+    return new ChecksTemplate(checks, types, empty, !MarkdownUse.isLikely(project));
   }
 
   private static String problem(List<String> recognized) {
@@ -59,6 +60,6 @@ record ChecksTemplate(List<SuggestedCheck> checks, List<String> types, List<Stri
   }
 
   String toYaml() {
-    return checks.stream().map(SuggestedCheck::toYaml).collect(joining("", "checks:\n", ""));
+    return checks.stream().map(check -> check.toYaml(excludeMarkdown)).collect(joining("", "checks:\n", ""));
   }
 }

@@ -73,6 +73,12 @@ final class Project {
     return paths.stream().map(this::text).anyMatch(Pattern.compile(regex).asPredicate());
   }
 
+  /** Returns whether a text file other than a Markdown file contains any of the strings. */
+  boolean codeContains(List<String> strings) {
+    return git("grep", "--quiet", "--untracked", "--no-recurse-submodules", "-I", "--fixed-strings", "-e", String.join("\n", strings), "--",
+        ":(exclude)*.md").isPresent();
+  }
+
   /** Returns the content of a file, or an empty string if the project lacks the file. */
   String text(String path) {
     try {

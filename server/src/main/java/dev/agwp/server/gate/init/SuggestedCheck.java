@@ -38,14 +38,20 @@ record SuggestedCheck(String name, List<String> script, boolean network, List<St
     return new SuggestedCheck(prefix + name, script, network, checkout);
   }
 
-  /** Returns the entry, indented for its place below {@code checks}. */
-  String toYaml() {
+  /**
+   * Returns the entry, indented for its place below {@code checks}.
+   *
+   * @param excludeMarkdown whether to write {@code inputs}, which a check with {@code checkout} cannot have
+   */
+  String toYaml(boolean excludeMarkdown) {
     StringBuilder yaml = new StringBuilder("  " + name + ":\n");
     if (network) {
       yaml.append("    network: true\n");
     }
     if (!checkout.isEmpty()) {
       yaml.append("    checkout: [").append(String.join(", ", checkout)).append("]\n");
+    } else if (excludeMarkdown) {
+      yaml.append("    inputs: [\"**\", \"!*.md\"]\n");
     }
     boolean plain = script.size() == 1 && PLAIN_SCALAR.matcher(script.get(0)).matches();
     return yaml + "    run: " + (plain ? script.get(0) : "|\n      " + String.join("\n      ", script)) + "\n";

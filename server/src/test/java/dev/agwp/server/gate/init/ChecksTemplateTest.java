@@ -160,7 +160,15 @@ final class ChecksTemplateTest {
   @Test
   void make_has_checks_for_the_targets_that_do_something() throws IOException {
     write("Makefile", "lint:\n\tsh -n app.sh\n\nunit test: \\\n  app\ncheck:\n\t./check\n");
-    assertThat(template().toYaml()).isEqualTo("checks:\n  lint:\n    run: make lint\n  test:\n    run: make test\n");
+    assertThat(template().toYaml()).isEqualTo("""
+        checks:
+          lint:
+            inputs: ["**", "!*.md"]
+            run: make lint
+          test:
+            inputs: ["**", "!*.md"]
+            run: make test
+        """);
 
     write("Makefile", ".PHONY: lint test\nlint: ## Later\n\t@echo none\n\t-splint *.c\ntest := a\ntests:\ncheck: ; ./check\n");
     assertThat(checks()).containsOnlyKeys("check");
@@ -193,6 +201,31 @@ final class ChecksTemplateTest {
     write("model.bin", "");
     git("update-index", "--add", "--cacheinfo", "160000," + "a".repeat(40) + ",library");
     assertThat(check("test").checkout()).containsExactly("submodules", "lfs");
+  }
+
+  @Test
+  void root_markdown_files_are_excluded_unless_the_check_has_a_checkout() throws IOException {
+    write("pom.xml", "", "README.md", "See CHANGES.md.", "CHANGES.md", "", "docs/guide.md", "See README.md.", "openapi.yaml", OPENAPI);
+    git("add", ".");
+
+    assertThat(check("test").files().inputs()).containsExactly("!*.md", "**");
+    assertThat(check("api-compatibility").files().inputs()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      pyproject.toml | readme = "README.md"
+      src/lib.rs | #![doc = include_str!("../README.md")]
+      Makefile | lint: ; vale *.md
+      package.json | {"scripts": {"lint": "prettier --check ."}}
+      .markdownlint.json | {}
+      """)
+  void project_that_may_read_its_markdown_files_gets_no_inputs(String file, String content) throws IOException {
+    write("pom.xml", "", "README.md", "");
+    assertThat(check("test").files().inputs()).isNotEmpty();
+
+    write(file, content);
+    assertThat(checks().values()).allSatisfy(check -> assertThat(check.files().inputs()).isEmpty());
   }
 
   @Test
