@@ -69,6 +69,27 @@ final class LocalGateTest {
   }
 
   @Test
+  void an_editable_install_of_a_changed_work_tree_prevents_a_decision() throws IOException {
+    Command.installed("python3", "python3");
+    site.shell("""
+        mkdir -p src/shop && echo 'total = 41' > src/shop/__init__.py && printf '.venv\\nlocal.py\\n' > .gitignore
+        python3 -m venv --without-pip .venv
+        echo "$PWD/src" > "$(.venv/bin/python -c 'import site; print(site.getsitepackages()[0])')/shop.pth"
+        """);
+    site.commit("checks: {unit: {run: python3 -c 'import shop; assert shop.total == 42'; eval \"$DURING_CHECK\"}}");
+    site.shell("git worktree add -q ../other && echo 'total = 42' > src/shop/__init__.py");
+    String gate = "source .venv/bin/activate; agwp gate --local";
+
+    assertThat(site.expect(2, gate)).contains("shop.pth points to", "src/shop/__init__.py differs from commit", "--dirty");
+    assertThat(site.expect(2, gate.replace("; ", "; cd ../other; ") + " --dirty")).contains("src/shop/__init__.py differs from commit");
+    assertThat(site.expect(2, "touch src/shop/local.py; " + gate + " --dirty")).contains("git ignores src/shop/local.py");
+    site.shell("rm src/shop/local.py");
+    site.expect(0, gate + " --dirty");
+    assertThat(site.expect(2, "echo > notes; export DURING_CHECK='echo >> ~/../repository/notes'; " + gate + " --dirty"))
+        .contains("notes differs from commit").doesNotContain("Gate passed");
+  }
+
+  @Test
   void a_sandboxed_local_gate_reuses_no_unsandboxed_pass_and_offers_no_variable() throws IOException {
     Command.installed("bwrap", "bubblewrap");
     site.commit("checks: {unit: {run: echo $PRIVATE, secrets: [PRIVATE]}}");

@@ -123,6 +123,9 @@ final class GateCommand extends RemoteCommand {
       RequiredChecks required =
           server.isEmpty() ? RequiredChecks.of(ChecksSource.readLocal(checksFile, commit)) : RequiredChecks.read(checksFile, base, commit);
       required.validateOwn(commit);
+      if (!plan) {
+        local.guardWorkTree(required.gates().get(0).source().file(), commit);
+      }
       GateDisplay display = display(required, commit);
       CommitContext context = CommitContext.of(commit, revision);
       Function<RequiredChecks.Gate, GateRequest> requests = gate -> new GateRequest(gate, commit, context, savesStatements(),
@@ -181,6 +184,7 @@ final class GateCommand extends RemoteCommand {
     CommitResult result = run.run(backend, requests, stop);
     result = storesNotes() ? storeNotes(result, stop) : result;
     stop.disarm();
+    local.guardWorkTree(required.gates().get(0).source().file(), result.last().commit());
     Map<String, String> files = Map.of();
     try {
       files = directory.isPresent() ? directory.get().save(result.attestations()) : files;

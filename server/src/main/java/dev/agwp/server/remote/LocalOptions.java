@@ -3,6 +3,8 @@ package dev.agwp.server.remote;
 import dev.agwp.server.cli.InvalidInputException;
 import dev.agwp.server.gate.Check;
 import dev.agwp.server.gate.ChecksFile;
+import dev.agwp.server.gate.GitCommit;
+import dev.agwp.server.gate.WorkTreeGuard;
 import dev.agwp.spec.check.RunSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -65,6 +67,13 @@ final class LocalOptions {
 
   boolean isDirty() {
     return dirty;
+  }
+
+  /** Throws {@link InvalidInputException} if the checks of a local gate could read other files than those of the commit. */
+  void guardWorkTree(ChecksFile file, GitCommit commit) {
+    if (enabled && isUnsandboxed()) {
+      WorkTreeGuard.validate(file, commit, dirty);
+    }
   }
 
   /** Returns the options that can change a check's result. */
