@@ -119,7 +119,7 @@ final class RunChecksTest {
         """);
     site.commit("""
         checks:
-          plain: {run: '! git describe --tags && test ! -e library/file && grep -q git-lfs model.bin'}
+          plain: {checkout: [no-submodules, no-lfs], run: '! git describe --tags && test ! -e library/file && grep -q git-lfs model.bin'}
           full:
             checkout: [history, submodules, lfs]
             run: |
@@ -130,8 +130,9 @@ final class RunChecksTest {
         """);
     site.worker("--run-checks --checkout file://$PWD");
 
-    assertThat(site.expect(0, GATE)).contains("plain: the checkout lacks the submodule library", "plain: the checkout has Git LFS pointers")
-        .doesNotContain("full: ");
+    assertThat(site.expect(2, "echo 'checks: {plain: {run: exit 0}}' > ../undecided.yaml; " + GATE + " ../undecided.yaml"))
+        .contains("check plain would not see the submodule library");
+    assertThat(site.expect(0, GATE)).contains("2 checks passed").doesNotContain("plain: ", "full: ");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.agwp.server.gate;
 
 import dev.agwp.server.cli.InvalidInputException;
 import dev.agwp.spec.check.RunSpec;
+import java.nio.file.Path;
 
 /** The requirements for a checks file that the commit's author can still fix. A base's file is exempt, because its fix could otherwise never land. */
 public final class OwnChecks {
@@ -15,6 +16,7 @@ public final class OwnChecks {
   public static void validate(ChecksFile file, GitCommit commit) {
     new CommitInputs(commit).validate(file);
     file.checks().stream().filter(Check::isRun).forEach(check -> rejectIgnoredFailures(file, check));
+    new CheckoutCoverage(file, commit, Path.of(".")).validate();
   }
 
   private static void rejectIgnoredFailures(ChecksFile file, Check check) {

@@ -100,13 +100,17 @@ final class RunKeys {
     parts.stream().filter(part -> !RunSpec.CHECKOUT_OPTIONS.contains(part)).findFirst().ifPresent(part -> {
       throw entry.error("checkout", "has the unknown value " + part + "; did you mean " + Suggestions.nearest(part, RunSpec.CHECKOUT_OPTIONS) + "?");
     });
+    parts.stream().filter(part -> parts.contains(RunSpec.DECLINE + part)).findFirst().ifPresent(part -> {
+      throw entry.error("checkout", "has both " + part + " and " + RunSpec.DECLINE + part + "; remove one");
+    });
     return RunSpec.CHECKOUT_OPTIONS.stream().filter(parts::contains).toList();
   }
 
   private RunSpec.Files files() {
     RunSpec.Files files = new RunSpec.Files(patterns("inputs"), patterns("artifacts"), patterns("junit"), List.of());
-    if (!files.inputs().isEmpty() && !checkout().isEmpty()) {
-      throw entry.error("inputs", "cannot be combined with checkout, because the check sees only its inputs; set checkout: []");
+    if (!files.inputs().isEmpty() && !checkout().stream().allMatch(part -> part.startsWith(RunSpec.DECLINE))) {
+      throw entry.error("inputs",
+          "cannot be combined with checkout, because the check sees only its inputs; set checkout: [] or [no-submodules, no-lfs]");
     }
     return files;
   }

@@ -102,9 +102,9 @@ final class ChecksSchemaTest {
                 },
                 "network": {"description": "Whether the script can reach other hosts.", "type": "boolean", "default": false},
                 "checkout": {
-                  "description": "What the worker fetches besides the commit's files.",
+                  "description": "What the worker fetches besides the commit's files. Include or decline the submodules and LFS files that exist.",
                   "type": "array",
-                  "items": {"enum": ["history", "submodules", "lfs"]}
+                  "items": {"enum": ["history", "submodules", "no-submodules", "lfs", "no-lfs"]}
                 },
                 "inputs": {
                   "description": "The only files that the script sees. A pass is reused while they stay the same.",

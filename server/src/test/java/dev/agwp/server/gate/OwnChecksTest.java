@@ -61,6 +61,7 @@ final class OwnChecksTest {
   }
 
   private static ChecksFile parse(String script) {
-    return ChecksFile.parse(("checks:\n  unit:\n    run: |\n      " + script.replace("~", "\n      ") + "\n").getBytes(UTF_8), "checks.yaml");
+    String yaml = "checks:\n  unit:\n    run: |\n      " + script.replace("~", "\n      ") + "\n    checkout: [no-submodules, no-lfs]\n";
+    return ChecksFile.parse(yaml.getBytes(UTF_8), "checks.yaml");
   }
 }

@@ -175,7 +175,7 @@ final class GateTest {
 
   @Test
   void a_gate_that_joined_run_checks_leaves_them_running_at_its_timeout() throws IOException {
-    String checks = "checks: {unit: {queue: ci, run: make}}";
+    String checks = "checks: {unit: {queue: ci, run: make, checkout: [no-submodules, no-lfs]}}";
     Gate first = gate(checks);
     JsonNode unit = claim("unit");
 

@@ -21,7 +21,9 @@ public record RunSpec(String script, Map<String, String> env, List<String> secre
     int timeoutSeconds, Files files) {
   /** Every payload key with this prefix is reserved. The rest of the key is the version. */
   public static final String KEY_PREFIX = "agwp_run_";
-  public static final List<String> CHECKOUT_OPTIONS = List.of("history", "submodules", "lfs");
+  /** Before a part of the checkout, this prefix states that the check does not need the part. */
+  public static final String DECLINE = "no-";
+  public static final List<String> CHECKOUT_OPTIONS = List.of("history", "submodules", "no-submodules", "lfs", "no-lfs");
   public static final int MAX_RETRIES = 10;
   /** Bash cannot export other names, or these read-only ones. */
   public static final Pattern VARIABLE_NAME =
@@ -79,7 +81,7 @@ public record RunSpec(String script, Map<String, String> env, List<String> secre
   private boolean isValid() {
     return CHECKOUT_OPTIONS.containsAll(checkout) && retries >= 0 && retries <= MAX_RETRIES && timeoutSeconds > 0
         && Stream.concat(env.keySet().stream(), secrets.stream()).allMatch(VARIABLE_NAME.asMatchPredicate())
-        && (files.inputs.isEmpty() || checkout.isEmpty())
+        && (files.inputs.isEmpty() || checkout.stream().allMatch(part -> part.startsWith(DECLINE)))
         && files.inputs.stream().allMatch(pattern -> PathPatterns.inputProblem(pattern).isEmpty())
         && Stream.of(files.artifacts, files.junit).flatMap(List::stream).allMatch(pattern -> PathPatterns.problem(pattern).isEmpty())
         && env.values().stream().noneMatch(value -> value.contains("\0"));

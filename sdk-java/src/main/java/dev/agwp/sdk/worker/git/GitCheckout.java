@@ -91,7 +91,7 @@ public final class GitCheckout {
   /**
    * Checks out the commit of a {@code run} check, with exactly the parts that the check asks for.
    *
-   * @param parts any of {@code history}, {@code submodules} and {@code lfs}
+   * @param parts the values of the check's {@code checkout}
    * @throws CommitNotFoundException if the repository lacks the commit
    */
   public Result checkOut(String commit, Path directory, List<String> parts) throws IOException, InterruptedException {
@@ -157,7 +157,7 @@ public final class GitCheckout {
     if (parts.contains("submodules")) {
       copyLocalSubmodules(git, directory);
       git.run("submodule", "--quiet", "update", "--init", "--recursive");
-    } else if (Files.exists(directory.resolve(".gitmodules"))) {
+    } else if (!parts.contains("no-submodules") && Files.exists(directory.resolve(".gitmodules"))) {
       describe(Submodule.list(git).stream().map(Submodule::path).toList())
           .ifPresent(names -> warnings.add("the checkout lacks the submodule " + names + "; set checkout: [submodules]"));
     }
@@ -170,7 +170,8 @@ public final class GitCheckout {
     if (pointers.isPresent() && parts.contains("lfs")) {
       throw new IOException("git lfs pull did not fetch " + pointers.get());
     }
-    pointers.ifPresent(files -> warnings.add("the checkout has Git LFS pointers instead of the content of " + files + "; set checkout: [lfs]"));
+    pointers.filter(files -> !parts.contains("no-lfs"))
+        .ifPresent(files -> warnings.add("the checkout has Git LFS pointers instead of the content of " + files + "; set checkout: [lfs]"));
     return warnings;
   }
 

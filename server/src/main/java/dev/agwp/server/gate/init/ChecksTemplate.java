@@ -42,7 +42,7 @@ record ChecksTemplate(List<SuggestedCheck> checks, List<String> types, List<Stri
         .forEach(check -> checks.add(check.withCheckout(parts).withPrefix(byType.size() > 1 ? type.toLowerCase(Locale.ROOT) + "-" : ""))));
     List<String> types = new ArrayList<>(byType.keySet());
     compatibility.ifPresent(check -> {
-      checks.add(check);
+      checks.add(check.withCheckout(parts));
       types.add("OpenAPI");
     });
     return new ChecksTemplate(checks, types, empty, !MarkdownUse.isLikely(project));

@@ -109,8 +109,12 @@ final class Project {
   /** Returns the values of {@code checkout} without which files would be missing. */
   List<String> checkoutParts() {
     List<String> parts = new ArrayList<>();
-    if (has(".gitmodules") && list("--stage").stream().anyMatch(entry -> entry.startsWith(SUBMODULE_MODE))) {
+    boolean hasSubmodule = list("--stage").stream().anyMatch(entry -> entry.startsWith(SUBMODULE_MODE));
+    if (hasSubmodule && has(".gitmodules")) {
       parts.add("submodules");
+    } else if (hasSubmodule || files.stream().anyMatch(file -> file.endsWith("/"))) {
+      // Git lists an untracked repository as a directory, and commits it as a submodule without a URL.
+      parts.add("no-submodules");
     }
     if (!list("--cached", "--others", "--exclude-standard", "--", ":(attr:filter=lfs)").isEmpty()) {
       parts.add("lfs");

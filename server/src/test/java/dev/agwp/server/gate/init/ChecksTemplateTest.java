@@ -229,6 +229,17 @@ final class ChecksTemplateTest {
   }
 
   @Test
+  void every_check_declines_a_nested_repository_that_has_no_url() throws IOException {
+    write("pom.xml", "", "openapi.yaml", OPENAPI);
+    git("add", ".");
+    git("init", "-q", "nested");
+    assertThat(check("test").checkout()).containsExactly("no-submodules");
+
+    git("update-index", "--add", "--cacheinfo", "160000," + "a".repeat(40) + ",nested");
+    assertThat(check("api-compatibility").checkout()).containsExactly("history", "no-submodules");
+  }
+
+  @Test
   void an_unknown_project_and_an_invalid_build_file_are_explained() throws IOException {
     assertThatThrownBy(this::checks).hasMessageStartingWith("Found no Maven, Gradle, JavaScript, Python, Go, Cargo or Make project");
 

@@ -119,7 +119,8 @@ final class GatePageTest {
 
   @Test
   void suggested_workers_run_the_kind_of_check_that_waits() throws IOException {
-    CompletableFuture<Integer> gate = gate("checks: {lint: {queue: release}, unit: {queue: ci, run: make test, after: [lint]}}");
+    CompletableFuture<Integer> gate =
+        gate("checks: {lint: {queue: release}, unit: {queue: ci, run: make test, after: [lint], checkout: [no-submodules, no-lfs]}}");
     browser.open(link());
     String runChecks = "ag-worker --queue ci --checkout REPOSITORY --key worker.pem --run-checks";
     assertThat(browser.text()).contains("ag-worker --queue release --checkout REPOSITORY --key worker.pem -- ./check.sh");
