@@ -1958,6 +1958,47 @@ paths:
         default:
           $ref: '#/components/responses/Problem'
 
+  /v1/workers/toolchain:
+    post:
+      operationId: reportToolchain
+      tags: [Workers]
+      x-scopes: [work]
+      x-since: 2.0.0
+      x-repeat: {always: true}
+      summary: Report the toolchain of a worker
+      description: |
+        Records the fingerprint of the tools that a worker runs checks with, and replaces the worker's earlier report for these queues.
+        A worker reports before its first claim, when its tools change, and again before `ttl_seconds` have passed. `listWorkers` returns
+        a queue's fingerprints, and `agwp gate` reuses only the results that were signed with one of them.
+      x-error-codes:
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `work` scope or access to a queue.
+        invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ReportToolchainRequest'
+          application/x-protobuf:
+            schema:
+              $ref: '#/components/schemas/ReportToolchainRequest'
+      responses:
+        '200':
+          description: The report is stored.
+          headers:
+            X-Request-Id:
+              $ref: '#/components/headers/X-Request-Id'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ReportToolchainResponse'
+            application/x-protobuf:
+              schema:
+                $ref: '#/components/schemas/ReportToolchainResponse'
+        default:
+          $ref: '#/components/responses/Problem'
+
   /v1/job-counts:
     get:
       operationId: countJobs
@@ -5940,6 +5981,62 @@ components:
         last_seen_at: '2026-12-01T10:00:30.000Z'
         claims: 1
 
+    ReportToolchainRequest:
+      type: object
+      description: The toolchain of a worker.
+      required: [queues, worker, toolchain]
+      properties:
+        queues:
+          type: array
+          minItems: 1
+          maxItems: 32
+          description: |
+            The queues that the worker claims from: 1 to 32 names, each 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+          items:
+            type: string
+            minLength: 1
+            maxLength: 128
+            pattern: '^[A-Za-z0-9._:-]+$'
+          x-protobuf-index: 1
+          x-since: 2.0.0
+        worker:
+          type: string
+          minLength: 1
+          maxLength: 128
+          pattern: '^[A-Za-z0-9._:/@-]+$'
+          description: 'The worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.'
+          x-protobuf-index: 2
+          x-since: 2.0.0
+        toolchain:
+          type: string
+          minLength: 1
+          maxLength: 128
+          pattern: '^[A-Za-z0-9._:-]+$'
+          description: |
+            The fingerprint that the worker signs as `execution.toolchain`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+          x-protobuf-index: 3
+          x-since: 2.0.0
+      example:
+        queues: [checks]
+        worker: w1
+        toolchain: sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+
+    ReportToolchainResponse:
+      type: object
+      additionalProperties: true
+      description: The lifetime of a toolchain report.
+      required: [ttl_seconds]
+      properties:
+        ttl_seconds:
+          type: integer
+          format: int32
+          description: For how many seconds the worker counts as current without another report.
+          x-protobuf-data-type: uint32
+          x-protobuf-index: 1
+          x-since: 2.0.0
+      example:
+        ttl_seconds: 30
+
     ListWorkersResponse:
       type: object
       additionalProperties: true
@@ -5959,6 +6056,16 @@ components:
           description: Pass this value as `page_token` to get the next page. Absent on the last page.
           x-protobuf-index: 2
           x-since: 1.9.0
+        toolchains:
+          type: array
+          items:
+            type: string
+          description: |
+            If `queue` is set, the sorted fingerprints that the queue's current workers have reported, or else the last one reported,
+            however long ago. A report is current for its `ttl_seconds`, and only until another worker of the queue starts or changes its
+            fingerprint, because that worker may be a replacement. Absent if no worker of the queue has called `reportToolchain`.
+          x-protobuf-index: 3
+          x-since: 2.0.0
       example:
         workers:
           - principal: local

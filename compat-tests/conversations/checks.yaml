@@ -70,6 +70,10 @@
 - conversation: check.reuse
   calls:
     - {is: no match, operation: findReusableResults, body: {queries: [{queue: "${name}", input_digest: "sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"}], max_age_seconds: 60, allow_unsandboxed: true}}
+- conversation: check.toolchain
+  calls:
+    - {is: reported, operation: reportToolchain, body: {queues: ["${name}"], worker: w, toolchain: debian-13}}
+    - {is: listed, operation: listWorkers, query: "queue=${name}"}
 - conversation: check.find-rerun
   calls:
     - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}", name: Unit-tests}}

@@ -40,6 +40,7 @@ import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.PoolSize;
 import dev.agwp.server.storage.Tables;
 import dev.agwp.server.webhook.WebhookMapper;
+import dev.agwp.server.worker.ToolchainMapper;
 import dev.agwp.server.worker.WorkerMapper;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +77,8 @@ public final class AgwpDatabase {
     KnownQueues knownQueues = new KnownQueues(System::nanoTime);
     return new Tables(
         List.of(JobMapper.class, ClaimMapper.class, HolderMapper.class, DueJobMapper.class, SearchMapper.class, RestoreMapper.class,
-            QueueMapper.class, AttestationMapper.class, KeyMapper.class, TokenMapper.class, AuditMapper.class, WorkerMapper.class, LogMapper.class,
+            QueueMapper.class, AttestationMapper.class, KeyMapper.class, TokenMapper.class, AuditMapper.class, WorkerMapper.class,
+            ToolchainMapper.class, LogMapper.class,
             LeaseMapper.class, IntegrationMapper.class, RemovedMapper.class, RetentionMapper.class, DatabaseMapper.class, ScheduleMapper.class,
             JobChangeMapper.class, DependencyMapper.class, WebhookMapper.class, BookmarkMapper.class, KeptKeyMapper.class, HistoryMapper.class,
             ArtifactMapper.class, ReuseMapper.class, GateMapper.class, RequestMapper.class, SequenceMapper.class, DeadlineMapper.class,

@@ -140,7 +140,9 @@ final class PinnedContractTest {
     assertThat(numbers("AppendJobLogResponse")).containsExactly("size");
     assertThat(numbers("JobLog")).containsExactly("job_id", "attempt", "offset", "data", "next_offset", "size", "complete", "error");
     assertThat(numbers("WorkerInfo")).containsExactly("principal", "worker", "queues", "last_seen_at", "claims");
-    assertThat(numbers("ListWorkersResponse")).containsExactly("workers", "next_page_token");
+    assertThat(numbers("ListWorkersResponse")).containsExactly("workers", "next_page_token", "toolchains");
+    assertThat(numbers("ReportToolchainRequest")).containsExactly("queues", "worker", "toolchain");
+    assertThat(numbers("ReportToolchainResponse")).containsExactly("ttl_seconds");
     assertThat(numbers("QueueHistory")).containsExactly("interval_seconds", "intervals");
     assertThat(numbers("QueueInterval"))
         .containsExactly("queue", "started_at", "passed", "failed", "dead", "backlog", "total_duration_milliseconds", "max_duration_milliseconds");
@@ -215,7 +217,7 @@ final class PinnedContractTest {
             "saveStep post /v1/jobs/{job_id}/steps", "listJobSteps get /v1/jobs/{job_id}/steps", "findStep post /v1/jobs/{job_id}/steps/find",
             "listDependencies get /v1/jobs/{job_id}/dependencies", "getPermissions get /v1/permissions",
             "listDependents get /v1/jobs/{job_id}/dependents", "getQueueHistory get /v1/queue-history",
-            "listWorkers get /v1/workers", "runSchedule post /v1/schedules/{schedule}/run",
+            "listWorkers get /v1/workers", "reportToolchain post /v1/workers/toolchain", "runSchedule post /v1/schedules/{schedule}/run",
             "heartbeatJobs post /v1/jobs/heartbeat", "completeJobs post /v1/jobs/complete", "failJobs post /v1/jobs/fail",
             "heartbeatJob post /v1/jobs/{job_id}/heartbeat", "completeJob post /v1/jobs/{job_id}/complete",
             "failJob post /v1/jobs/{job_id}/fail", "releaseJob post /v1/jobs/{job_id}/release",

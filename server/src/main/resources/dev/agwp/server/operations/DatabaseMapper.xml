@@ -11,7 +11,8 @@
       'audit_pending_event_id_seq', 'audit_segment', 'audit_unsealed', 'had_archive', 'integration', 'integration_path', 'job', 'job_change',
       'job_count', 'job_count_now', 'job_dependency', 'job_ended', 'job_ended_change', 'job_ended_now', 'job_label', 'late_job', 'late_job_watch',
       'lease', 'lease_path', 'lease_repo', 'lease_ticket', 'lease_ticket_path', 'queue', 'queue_claims', 'removed_up_to', 'retention_turn',
-      'kept_key', 'lease_ttl', 'queue_option', 'restore_guard', 'schedule', 'schema_history', 'unfenced_call', 'webhook', 'worker')
+      'kept_key', 'lease_ttl', 'queue_option', 'restore_guard', 'schedule', 'schema_history', 'unfenced_call', 'webhook', 'worker',
+      'worker_toolchain')
   </sql>
 
   <select id="sizes" resultType="dev.agwp.server.operations.SizeRow" databaseId="postgresql">

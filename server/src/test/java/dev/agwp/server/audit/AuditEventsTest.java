@@ -97,6 +97,8 @@ final class AuditEventsTest {
     changing.remove("appendJobArtifact");
     // A gate only describes jobs, whose changes are audited.
     changing.remove("createGate");
+    // Like the other contacts of a worker, a report is not audited.
+    changing.remove("reportToolchain");
     // These change nothing.
     changing.removeAll(Set.of("listDependencyArtifacts", "getDependencyArtifact", "findReusableResults", "findStep"));
     assertThat(changes.keySet()).as("An operation that comes to the contract must come to the table of this test")

@@ -54,7 +54,7 @@ final class ContractRoutesTest {
         .map(ContractRoutesTest::route)
         .collect(Collectors.toSet());
 
-    assertThat(served).isEqualTo(promised).hasSize(61);
+    assertThat(served).isEqualTo(promised).hasSize(62);
   }
 
   @Test
