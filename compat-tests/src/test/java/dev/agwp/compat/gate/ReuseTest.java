@@ -129,10 +129,11 @@ final class ReuseTest {
 
   @Test
   void a_local_gate_reuses_its_own_results_and_rejects_an_input_without_files() throws IOException {
-    assertThat(ran("--local")).containsExactly("web", "build", "smoke");
+    assertThat(ran("--local --sandbox bubblewrap")).containsExactly("web", "build", "smoke");
     site.shell("echo more > web/other");
-    assertThat(ran("--local --dirty")).containsExactly("web");
-    assertThat(site.shell("agwp gate --local --plan --worker-option=--env=MODE=other")).containsPattern("build +run .*other worker options");
+    assertThat(ran("--local --sandbox bubblewrap --dirty")).containsExactly("web");
+    assertThat(site.shell("agwp gate --local --sandbox bubblewrap --plan --worker-option=--env=MODE=other"))
+        .containsPattern("build +run .*other worker options");
 
     site.commit(CHECKS.replace("[api]", "[api, lib]"));
     assertThat(site.expect(2, "agwp gate --local")).contains("checks.yaml:7: no file of the commit matches the input lib");

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -141,6 +142,7 @@ final class AgWorker implements Callable<Integer> {
   /** Null until its work has ended without a fault. */
   private volatile Integer ownStatus;
   private volatile boolean closed;
+  private Optional<ToolchainReporter> toolchainReporter = Optional.empty();
 
   public static void main(String[] args) {
     // What the command prints is its own; ours are progress lines, and warnings on standard error.
@@ -167,11 +169,13 @@ final class AgWorker implements Callable<Integer> {
     try (AgwpClient client = server.client(); Worker worker = worker(client, progress)) {
       out.start(worker::pause, worker::resume);
       Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(worker, progress, out, warnings), "ag-worker-stop"));
+      toolchainReporter.ifPresent(ToolchainReporter::start);
       progress.ready(server.uri(), queues, label());
       try {
         ownStatus = run(worker);
         return ownStatus;
       } finally {
+        toolchainReporter.ifPresent(ToolchainReporter::close);
         // After a failure too, or the hook would take it for a signal and end with 0.
         if (!ended.compareAndSet(false, true)) {
           // The hook is at work and ends the process when claims are handed back.
@@ -191,6 +195,7 @@ final class AgWorker implements Callable<Integer> {
       return;
     }
     boolean endsIt = ended.compareAndSet(false, true);
+    toolchainReporter.ifPresent(ToolchainReporter::close);
     // Also where it is closing by itself: its commands must not outlive it.
     worker.close();
     out.awaitWritten(LAST_LINES_WITHIN);
@@ -278,6 +283,8 @@ final class AgWorker implements Callable<Integer> {
     SigningKey key = key();
     List<Path> credentials = Stream.concat(Stream.ofNullable(keyFile), server.tokenFile().stream()).toList();
     CheckRunner runner = checks.runner(new GitCheckout(GitRepository.of(repository), killGrace), killGrace, credentials, progress::warning);
+    // Without a sandbox, the report matches no result, and so ends the reuse of an earlier worker's results.
+    toolchainReporter = Optional.of(new ToolchainReporter(client, queues, label(), () -> runner.toolchain().orElse("none"), progress::warning));
     return new RunCheckHandler(runner, job -> new ServerArtifacts(client, job, label()), output, server::tokens, key,
         new AnonymousAccessWarning(server, progress::warning));
   }

@@ -71,6 +71,11 @@ public final class CheckStatement {
     return Set.of("bubblewrap", "container").contains(fields.at("/execution/sandbox").asText());
   }
 
+  /** Returns the fingerprint of the tools in the check's sandbox. */
+  public String toolchain() {
+    return fields.at("/execution/toolchain").asText();
+  }
+
   /** Returns the commit that the check ran for, if that is another one. */
   public Optional<GitCommit> reusedFrom(GitCommit commit) {
     return subjects.contains(commit.subject()) ? Optional.empty()

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.regex.Pattern;
 
 /** Another jar of this installation, run as a process that ends with this one, even if this one is killed. */
 final class ChildProgram implements AutoCloseable {
@@ -36,6 +37,7 @@ final class ChildProgram implements AutoCloseable {
       wait
       """;
   private static final int LOG_LINES = 10;
+  private static final long LOG_POLL_INTERVAL_MS = 50;
 
   private final String name;
   private final Path log;
@@ -95,6 +97,14 @@ final class ChildProgram implements AutoCloseable {
       return line.get().orElseThrow(this::stopped);
     } catch (ExecutionException unreadable) {
       throw stopped();
+    }
+  }
+
+  /** Waits until the log has a match, and throws {@link CallFailed} if the program exits first. */
+  void awaitLog(Pattern pattern) throws IOException, InterruptedException {
+    while (!pattern.matcher(new String(Files.readAllBytes(log), UTF_8)).find()) {
+      requireAlive();
+      Thread.sleep(LOG_POLL_INTERVAL_MS);
     }
   }
 

@@ -28,7 +28,7 @@ interface GateBackend extends AutoCloseable {
     return "";
   }
 
-  /** Returns whether the user has chosen to run checks without a sandbox, and so accepts earlier results without one. */
+  /** Returns whether the user has chosen to run checks without a sandbox, so that no earlier result holds. */
   default boolean isUnsandboxed() {
     return false;
   }

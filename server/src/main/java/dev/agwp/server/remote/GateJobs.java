@@ -238,8 +238,9 @@ final class GateJobs {
     reuse.exclude(finished.check(), "a rerun was requested");
     Set<String> dependencies = finished.check().after().stream().map(name -> requireNonNull(states.get(name)).jobId()).collect(Collectors.toSet());
     if (!Server.items(current.job(), "after").map(JsonNode::asText).collect(Collectors.toSet()).equals(dependencies) || supersede.isEnabled()
-        || current.job().has("sequence_key")) {
+        || current.job().has("sequence_key") || evaluation.isSatisfied(current)) {
       // A copy would follow the earlier jobs of its dependencies and receive their artifacts, or keep the sequence and version of another run.
+      // A copy also needs the scope operate, which a gate must not need to replace an outdated pass.
       restart(finished.name(), states.values());
       return true;
     }

@@ -10,8 +10,8 @@ import dev.agwp.server.gate.RequiredChecks;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Help.Ansi;
@@ -43,7 +43,9 @@ record GatePlan(List<Step> steps) {
       jobs.reuse().lookUp(ready, jobs.evaluation());
       jobs.evaluate();
     }
-    Set<String> reruns = request.reruns(jobs.evaluation()).stream().map(CheckState::name).collect(Collectors.toSet());
+    Map<String, String> outdatedPasses = jobs.reuse().outdatedPasses(jobs.evaluation());
+    Map<String, String> reruns = request.reruns(jobs.evaluation(), outdatedPasses).stream().collect(Collectors.toMap(CheckState::name,
+        check -> outdatedPasses.getOrDefault(check.name(), "a rerun was requested; the last status was " + check.status().label())));
     return jobs.evaluation().checks().stream().map(check -> step(check, jobs, reruns)).toList();
   }
 
@@ -56,16 +58,16 @@ record GatePlan(List<Step> steps) {
     return check.files().receives().stream().filter(name -> jobs.evaluation().statement(name).isEmpty()).toList();
   }
 
-  private static Step step(CheckState check, GateJobs jobs, Set<String> reruns) {
+  private static Step step(CheckState check, GateJobs jobs, Map<String, String> reruns) {
     String name = check.name();
     Optional<GitCommit> origin = jobs.evaluation().reusedFrom(check);
-    if (reruns.contains(name)) {
-      return new Step(name, "run", "a rerun was requested; the last status was " + check.status().label());
+    if (reruns.containsKey(name)) {
+      return new Step(name, "run", reruns.get(name));
     }
     if (origin.isPresent()) {
       return new Step(name, "reuse", "passed with the same inputs for " + origin.get().abbreviated());
     }
-    if (check.status() == CheckStatus.SKIPPED && Collections.disjoint(check.blockers(), reruns)) {
+    if (check.status() == CheckStatus.SKIPPED && Collections.disjoint(check.blockers(), reruns.keySet())) {
       return new Step(name, "skip", check.details());
     }
     if (check.hasJob() && check.status() != CheckStatus.SKIPPED) {

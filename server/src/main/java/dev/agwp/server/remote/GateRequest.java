@@ -26,14 +26,14 @@ record GateRequest(RequiredChecks.Gate gate, GitCommit commit, CommitContext con
   }
 
   /** Returns the finished checks that must run again, in dependency order. */
-  List<CheckState> reruns(GateEvaluation evaluation) {
+  List<CheckState> reruns(GateEvaluation evaluation, Map<String, String> outdatedPasses) {
     Map<String, CheckState> reruns = new LinkedHashMap<>();
     for (CheckState check : evaluation.checks()) {
       // Without a job for this commit, a producer stands for another result than before, or runs again.
       boolean getsNewArtifacts = check.check().files().receives().stream()
           .anyMatch(producer -> reruns.containsKey(producer) || (evaluation.problem(check).isPresent() && !evaluation.hasOwnJob(producer)));
-      if (check.hasFinishedJob()
-          && (reuseWithin.isEmpty() || check.neverRan() || getsNewArtifacts || (rerunFailed && !evaluation.isSatisfied(check)))) {
+      if (check.hasFinishedJob() && (reuseWithin.isEmpty() || check.neverRan() || getsNewArtifacts || outdatedPasses.containsKey(check.name())
+          || (rerunFailed && !evaluation.isSatisfied(check)))) {
         reruns.put(check.name(), check);
       }
     }

@@ -64,7 +64,8 @@ final class GateRun {
 
   private void start() {
     GateEvaluation found = retrying(jobs::refresh);
-    List<CheckState> outdated = request.reruns(retrying(jobs::lookUpResults));
+    Map<String, String> outdatedPasses = retrying(() -> jobs.reuse().outdatedPasses(found));
+    List<CheckState> outdated = request.reruns(retrying(jobs::lookUpResults), outdatedPasses);
     if (!outdated.isEmpty()) {
       // A rerun can change the artifacts that a reused result was found for.
       jobs.forgetResults();
@@ -79,7 +80,8 @@ final class GateRun {
     if (backend.dashboard().equals(server.base())) {
       display.message("Dashboard: " + jobs.dashboardUrl(server.base()));
     }
-    reruns.forEach(check -> display.message("Rerunning " + check.name() + "."));
+    reruns.forEach(check -> display
+        .message("Rerunning " + check.name() + (outdatedPasses.containsKey(check.name()) ? ": " + outdatedPasses.get(check.name()) : "") + "."));
   }
 
   private int advance() {

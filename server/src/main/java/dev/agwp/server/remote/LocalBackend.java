@@ -18,11 +18,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** The server and worker of {@code agwp gate --local}. Their database, token, key and logs are in {@code .git/agwp}. */
 final class LocalBackend implements GateBackend {
   /** After a gate was killed, the next one waits this long for its claims. */
   private static final int LEASE_SECONDS = 30;
+  /** The line that ag-worker prints before its first claim, as text or with --json. */
+  private static final Pattern WORKER_READY = Pattern.compile(" waits for jobs of |\"event\":\"ready\"");
 
   private final Path state;
   private final LocalOptions options;
@@ -62,6 +65,10 @@ final class LocalBackend implements GateBackend {
     if (workerArguments.isPresent()) {
       arguments.addAll(workerArguments.get());
       programs.push(ChildProgram.start("ag-worker", arguments, state.resolve("worker.log"), false));
+      if (!isUnsandboxed()) {
+        // Until the worker is ready, the server knows only the toolchain of the previous gate.
+        programs.element().awaitLog(WORKER_READY);
+      }
     }
     server = Optional.of(connect.apply(uri, Files.readString(state.resolve(LocalState.TOKEN)).strip()));
   }

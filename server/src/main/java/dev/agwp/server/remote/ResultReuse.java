@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.cli.Table;
 import dev.agwp.server.gate.Check;
+import dev.agwp.server.gate.CheckState;
+import dev.agwp.server.gate.CheckStatement;
 import dev.agwp.server.gate.GateDefinition;
 import dev.agwp.server.gate.GateEvaluation;
 import dev.agwp.server.gate.JobRecords;
@@ -14,13 +16,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Finds the passes of other commits that have the same inputs as a gate's checks. */
+/** Finds the passes of other commits that have the same inputs as a gate's checks, and decides which earlier passes still hold. */
 final class ResultReuse {
+  private static final String UNSANDBOXED = "a local gate without a sandbox runs every check";
+  private static final String OTHER_TOOLCHAIN = "its last pass ran with another toolchain";
+
   private final Server server;
   private final GateDefinition gate;
   private final JobRecords records;
   private final Optional<Duration> maxAge;
-  private final boolean allowUnsandboxed;
+  private final boolean unsandboxed;
   private final Optional<String> requiredLabel;
   private final Map<String, JsonNode> jobs = new HashMap<>();
   private final Map<String, String> digests = new HashMap<>();
@@ -28,13 +33,13 @@ final class ResultReuse {
   private final Map<String, String> misses = new HashMap<>();
 
   /** Creates a finder that accepts only jobs with the required label, if there is one. */
-  ResultReuse(Server server, GateDefinition gate, JobRecords records, Optional<Duration> maxAge, boolean allowUnsandboxed,
+  ResultReuse(Server server, GateDefinition gate, JobRecords records, Optional<Duration> maxAge, boolean unsandboxed,
       Optional<String> requiredLabel) {
     this.server = server;
     this.gate = gate;
     this.records = records;
     this.maxAge = maxAge;
-    this.allowUnsandboxed = allowUnsandboxed;
+    this.unsandboxed = unsandboxed;
     this.requiredLabel = requiredLabel;
   }
 
@@ -49,10 +54,35 @@ final class ResultReuse {
 
   /** Returns why a check is not reused, or nothing if it is or may still be. */
   Optional<String> obstacle(Check check) {
+    if (unsandboxed) {
+      return Optional.of(UNSANDBOXED);
+    }
     if (!check.hasInputs()) {
       return Optional.of("the check declares no inputs");
     }
     return maxAge.isEmpty() ? Optional.of("--no-reuse is set") : Optional.ofNullable(misses.get(check.name()));
+  }
+
+  /** Returns why a pass of this commit must run again, by the name of the check. */
+  Map<String, String> outdatedPasses(GateEvaluation evaluation) {
+    Map<String, String> reasons = new HashMap<>();
+    QueueToolchains toolchains = new QueueToolchains(server);
+    for (CheckState check : evaluation.checks()) {
+      if (!evaluation.hasOwnJob(check.name()) || !evaluation.isSatisfied(check)) {
+        continue;
+      }
+      if (unsandboxed) {
+        reasons.put(check.name(), UNSANDBOXED);
+        continue;
+      }
+      evaluation.statement(check.name()).filter(CheckStatement::isSandboxed).ifPresent(statement -> {
+        List<String> current = toolchains.of(check.check().queue());
+        if (!current.isEmpty() && !current.contains(statement.toolchain())) {
+          reasons.put(check.name(), OTHER_TOOLCHAIN);
+        }
+      });
+    }
+    return reasons;
   }
 
   void exclude(Check check, String reason) {
@@ -67,9 +97,8 @@ final class ResultReuse {
 
   /** Looks up checks in one call. The checks whose artifacts they receive must have finished. */
   void lookUp(List<Check> checks, GateEvaluation evaluation) {
-    ObjectNode request =
-        Server.JSON.createObjectNode().put("max_age_seconds", Math.min(maxAge.orElseThrow().toSeconds(), Integer.MAX_VALUE)).put("allow_unsandboxed",
-            allowUnsandboxed);
+    ObjectNode request = Server.JSON.createObjectNode().put("max_age_seconds", Math.min(maxAge.orElseThrow().toSeconds(), Integer.MAX_VALUE));
+    QueueToolchains toolchains = new QueueToolchains(server);
     for (Check check : checks) {
       Map<String, String> received = new HashMap<>();
       check.files().receives().forEach(name -> evaluation.statement(name).ifPresent(statement -> received.put(name, statement.artifactsDigest())));
@@ -85,7 +114,12 @@ final class ResultReuse {
       if (job.isPresent() && !hasRequiredLabel(job.get())) {
         exclude(check, "its last pass ran with another sandbox or other worker options");
       } else if (job.isPresent() && evaluation.judge(check, job.get(), records).isEmpty()) {
-        jobs.put(check.name(), job.get());
+        List<String> current = toolchains.of(check.queue());
+        if (records.statement(job.get()).map(CheckStatement::toolchain).filter(current::contains).isPresent()) {
+          jobs.put(check.name(), job.get());
+        } else {
+          exclude(check, current.isEmpty() ? "the server knows no toolchain of the queue's workers" : OTHER_TOOLCHAIN);
+        }
       } else {
         exclude(check, "no signed pass of the last " + Table.length(maxAge.orElseThrow()) + " has these inputs");
       }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
 @NullMarked
 public final class CheckOptions {
   private static final List<String> DEPENDENT_OPTIONS =
-      List.of("--sandbox", "--image", "--mount", "--cache", "--env", "--secret", "--share-network", "--inherit-env");
+      List.of("--sandbox", "--image", "--mount", "--cache", "--env", "--secret", "--share-network", "--inherit-env", "--toolchain");
   private static final Duration PROBE_TIMEOUT = Duration.ofMinutes(2);
 
   @Option(names = "--run-checks", description = "Run the run checks of agwp gate, each in a fresh checkout and sandbox, instead of COMMAND. Requires "
@@ -63,6 +63,11 @@ public final class CheckOptions {
   @Option(names = "--inherit-env", description = "With --sandbox none, give checks the worker's whole environment and its home directory.")
   private boolean inheritEnvironment;
 
+  @Option(names = "--toolchain", paramLabel = "NAME",
+      description = "Identify the sandbox's tools by this name, which you change when they change. Gates reuse only results with the same toolchain "
+          + "(default: a fingerprint of the image or the programs on PATH, the mounts and the --env names).")
+  private Optional<String> toolchainName = Optional.empty();
+
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
 
@@ -89,7 +94,21 @@ public final class CheckOptions {
     Map<String, String> offered = new LinkedHashMap<>();
     secrets.forEach(name -> offered.put(name, workerVariable("--secret", name)));
     Map<String, String> environment = environment();
-    return new CheckRunner(checkout, testedSandbox(credentials, warnings), killGrace, environment, offered, warnings);
+    Sandbox sandbox = testedSandbox(credentials, warnings);
+    return new CheckRunner(checkout, sandbox, toolchain(sandbox), killGrace, environment, offered, warnings);
+  }
+
+  private Optional<Toolchain> toolchain(Sandbox sandbox) {
+    if (!sandbox.isolates()) {
+      reject(List.of("--toolchain"), "has no effect with --sandbox none");
+      return Optional.empty();
+    }
+    if (toolchainName.filter(String::isBlank).isPresent()) {
+      throw new IllegalArgumentException("--toolchain is empty; specify a name that changes with the tools, or omit the option");
+    }
+    List<Mount> shown = Stream.concat(mounts.stream().map(argument -> Mount.parse("--mount", argument, Mount.Mode.READ_ONLY, Map.of())),
+        caches.stream().map(argument -> Mount.parse("--cache", argument, Mount.Mode.OVERLAY, Map.of()))).toList();
+    return Optional.of(new Toolchain(toolchainName, sandbox.image(), shown, variables.stream().map(variable -> variable.split("=", 2)[0]).toList()));
   }
 
   private Map<String, String> environment() {

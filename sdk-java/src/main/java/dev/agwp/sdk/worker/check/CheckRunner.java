@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
@@ -28,16 +29,18 @@ public final class CheckRunner {
 
   private final GitCheckout checkout;
   private final Sandbox sandbox;
+  private final Optional<Toolchain> toolchain;
   private final ScriptLauncher launcher;
   private final Map<String, String> operatorVariables;
   private final Map<String, String> secrets;
   private final List<String> maskedValues;
   private final Consumer<String> warnings;
 
-  CheckRunner(GitCheckout checkout, Sandbox sandbox, Duration killGrace, Map<String, String> operatorVariables, Map<String, String> secrets,
-      Consumer<String> warnings) {
+  CheckRunner(GitCheckout checkout, Sandbox sandbox, Optional<Toolchain> toolchain, Duration killGrace, Map<String, String> operatorVariables,
+      Map<String, String> secrets, Consumer<String> warnings) {
     this.checkout = checkout;
     this.sandbox = sandbox;
+    this.toolchain = toolchain;
     this.launcher = new ScriptLauncher(sandbox, killGrace);
     this.operatorVariables = operatorVariables;
     this.secrets = secrets;
@@ -49,6 +52,11 @@ public final class CheckRunner {
   /** Returns the values to mask in every check's output. */
   public List<String> maskedValues() {
     return maskedValues;
+  }
+
+  /** Returns the current fingerprint of the tools, or nothing without a sandbox. */
+  public Optional<String> toolchain() {
+    return toolchain.map(tools -> tools.fingerprint(operatorVariables));
   }
 
   /** Runs a check until a try passes or its retries are exhausted. */
@@ -104,13 +112,16 @@ public final class CheckRunner {
       GitCheckout.Result files = checkOut(job, workspace);
       Map<String, String> received = receive(job, workspace);
       warn(job, files.warnings());
+      // If the tools change while the script runs, the result must not count for the new ones.
+      Map<String, Object> execution = execution(job, files, tries);
+      toolchain.ifPresent(tools -> execution.put("toolchain", tools.fingerprint(variables)));
       OptionalInt status = launcher.run(workspace, spec.network(), variables, Duration.ofSeconds(spec.timeoutSeconds()), job.log());
       boolean scriptPassed = status.orElse(1) == 0;
       CheckOutputs outputs = new CheckOutputs(job, workspace, variables, scriptPassed);
       boolean passed = scriptPassed && outputs.problem().isEmpty();
       List<SignedArtifact> artifacts = passed || tries > spec.retries() ? upload(job, outputs, passed) : List.of();
 
-      Map<String, Object> fields = new LinkedHashMap<>(Map.of("execution", execution(job, files, tries)));
+      Map<String, Object> fields = new LinkedHashMap<>(Map.of("execution", execution));
       if (!files.inputs().isEmpty()) {
         fields.put("input_digest", digestSet(InputDigest.of(job.name(), spec.toPayload(), received, files.inputs())));
       }
