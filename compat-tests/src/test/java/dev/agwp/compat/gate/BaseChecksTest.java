@@ -55,6 +55,7 @@ final class BaseChecksTest {
     JsonNode report = new ObjectMapper().readTree(site.directory.resolve("report.json").toFile());
     assertThat(report.get("checks").valueStream().map(check -> check.get("name").asText() + " " + check.get("status").asText() + " "
         + check.has("own"))).containsExactly("unit passed false", "unit passed true", "deploy not_run true");
+    assertThat(site.directory.resolve("junit.xml")).content().contains("name=\"unit\"", "name=\"unit+own\"", "not run: it needs the secret");
     assertThat(site.directory.resolve("summary.md")).content().contains("origin/main:checks.yaml", "new or changed", "secret DEPLOY_KEY");
     assertThat(site.expect(0, VERIFY)).contains("unit.json, signed", "unit+own.json, signed", "Not run: deploy");
     assertThat(site.expect(1, "rm ../out/unit+own.json; " + VERIFY)).endsWith(": unit+own\n");

@@ -17,35 +17,16 @@ import javax.xml.stream.XMLStreamWriter;
 public final class JunitReport {
   private JunitReport() {}
 
-  public static String of(GateResult result) {
+  public static String of(CommitResult result) {
     StringWriter text = new StringWriter();
     try {
       XMLStreamWriter xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(text);
       xml.writeStartDocument("UTF-8", "1.0");
       xml.writeStartElement("testsuites");
-      xml.writeStartElement("testsuite");
-      // CI services compare a suite with the one of the same name on the target branch.
-      xml.writeAttribute("name", "agwp gate");
-      xml.writeAttribute("tests", String.valueOf(result.checks().size()));
-      xml.writeAttribute("failures", count(result, "failure"));
-      xml.writeAttribute("errors", count(result, "error"));
-      xml.writeAttribute("skipped", count(result, "skipped"));
-      xml.writeStartElement("properties");
-      xml.writeEmptyElement("property");
-      xml.writeAttribute("name", "commit");
-      xml.writeAttribute("value", result.commit().id());
-      xml.writeEndElement();
-      for (CheckState check : result.checks()) {
-        writeTestCase(xml, result, check);
+      for (int i = 0; i < result.results().size(); i++) {
+        writeGate(xml, result.required().toRun().get(i), result.results().get(i));
       }
-      xml.writeEndElement();
-      for (CheckState check : result.checks()) {
-        if (result.tests().containsKey(check.name())) {
-          List<TestCase> tests = result.tests().getOrDefault(check.name(), List.of());
-          // Like the worker, count a later pass as a retry only if no test failed.
-          writeSuite(xml, check.check(), check.tests().filter(summary -> summary.failed() > 0).isPresent() ? TestCase.separateRuns(tests) : tests);
-        }
-      }
+      writeNotRun(xml, result.required().notRun());
       xml.writeEndDocument();
       xml.close();
     } catch (XMLStreamException impossible) {
@@ -55,10 +36,55 @@ public final class JunitReport {
     return text.toString().replaceAll("[\\x{FFFE}\\x{FFFF}]", "?") + "\n";
   }
 
-  private static void writeTestCase(XMLStreamWriter xml, GateResult result, CheckState check) throws XMLStreamException {
+  private static void writeGate(XMLStreamWriter xml, RequiredChecks.Gate gate, GateResult result) throws XMLStreamException {
+    xml.writeStartElement("testsuite");
+    // CI services compare a suite with the one of the same name on the target branch.
+    xml.writeAttribute("name", gate.qualify("agwp gate"));
+    xml.writeAttribute("tests", String.valueOf(result.checks().size()));
+    xml.writeAttribute("failures", count(result, "failure"));
+    xml.writeAttribute("errors", count(result, "error"));
+    xml.writeAttribute("skipped", count(result, "skipped"));
+    xml.writeStartElement("properties");
+    xml.writeEmptyElement("property");
+    xml.writeAttribute("name", "commit");
+    xml.writeAttribute("value", result.commit().id());
+    xml.writeEndElement();
+    for (CheckState check : result.checks()) {
+      writeTestCase(xml, gate.qualify(check.name()), result, check);
+    }
+    xml.writeEndElement();
+    for (CheckState check : result.checks()) {
+      if (result.tests().containsKey(check.name())) {
+        List<TestCase> tests = result.tests().getOrDefault(check.name(), List.of());
+        // Like the worker, count a later pass as a retry only if no test failed.
+        boolean hasFailures = check.tests().filter(summary -> summary.failed() > 0).isPresent();
+        writeSuite(xml, gate.qualify(check.name()), check.check(), hasFailures ? TestCase.separateRuns(tests) : tests);
+      }
+    }
+  }
+
+  private static void writeNotRun(XMLStreamWriter xml, Map<Check, String> reasons) throws XMLStreamException {
+    if (reasons.isEmpty()) {
+      return;
+    }
+    xml.writeStartElement("testsuite");
+    xml.writeAttribute("name", "agwp gate, not run");
+    xml.writeAttribute("tests", String.valueOf(reasons.size()));
+    xml.writeAttribute("skipped", String.valueOf(reasons.size()));
+    for (Map.Entry<Check, String> check : reasons.entrySet()) {
+      xml.writeStartElement("testcase");
+      xml.writeAttribute("name", check.getKey().name());
+      xml.writeAttribute("classname", check.getKey().queue());
+      writeProblem(xml, "skipped", "not run: " + check.getValue(), "");
+      xml.writeEndElement();
+    }
+    xml.writeEndElement();
+  }
+
+  private static void writeTestCase(XMLStreamWriter xml, String name, GateResult result, CheckState check) throws XMLStreamException {
     xml.writeCharacters("\n  ");
     xml.writeStartElement("testcase");
-    xml.writeAttribute("name", check.name());
+    xml.writeAttribute("name", name);
     xml.writeAttribute("classname", check.check().queue());
     xml.writeAttribute("time", seconds(check.duration().orElse(Duration.ZERO)).toPlainString());
     String element = junitElement(result, check);
@@ -82,12 +108,12 @@ public final class JunitReport {
     xml.writeEndElement();
   }
 
-  private static void writeSuite(XMLStreamWriter xml, Check check, List<TestCase> tests) throws XMLStreamException {
+  private static void writeSuite(XMLStreamWriter xml, String name, Check check, List<TestCase> tests) throws XMLStreamException {
     Function<TestCase, TestCase.Result> reported = test -> check.optional() && test.failed() ? TestCase.Result.SKIPPED : test.result();
     Map<TestCase.Result, Long> counts = tests.stream().collect(Collectors.groupingBy(reported, Collectors.counting()));
     xml.writeCharacters("\n");
     xml.writeStartElement("testsuite");
-    xml.writeAttribute("name", check.name());
+    xml.writeAttribute("name", name);
     xml.writeAttribute("tests", String.valueOf(tests.size()));
     xml.writeAttribute("failures", String.valueOf(counts.getOrDefault(TestCase.Result.FAILURE, 0L)));
     xml.writeAttribute("errors", String.valueOf(counts.getOrDefault(TestCase.Result.ERROR, 0L)));

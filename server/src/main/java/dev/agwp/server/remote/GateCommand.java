@@ -239,7 +239,7 @@ final class GateCommand extends RemoteCommand {
     if (json) {
       out().println(Server.text(result.json(attestationFiles)));
     }
-    boolean junit = junitFile.map(file -> write("--junit", file, JunitReport.of(result.last()), false)).orElse(true);
+    boolean junit = junitFile.map(file -> write("--junit", file, JunitReport.of(result), false)).orElse(true);
     boolean markdown = markdownFile.map(file -> write("--markdown", file, result.markdown(file.toFile().length()), true)).orElse(true);
     return junit && markdown;
   }
