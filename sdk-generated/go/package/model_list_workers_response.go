@@ -8,6 +8,8 @@ type ListWorkersResponse struct {
 	Workers []WorkerInfo `json:"workers"`
 	// Pass this value as `page_token` to get the next page. Absent on the last page.
 	NextPageToken *string `json:"next_page_token,omitempty"`
+	// If `queue` is set, the sorted fingerprints that the queue's current workers have reported, or else the last one reported, however long ago. A report is current for its `ttl_seconds`, and only until another worker of the queue starts or changes its fingerprint, because that worker may be a replacement. Absent if no worker of the queue has called `reportToolchain`.
+	Toolchains []string `json:"toolchains,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -19,13 +21,16 @@ func (m ListWorkersResponse) plain() any {
 	return struct {
 		Workers       []any   `json:"workers"`
 		NextPageToken *string `json:"next_page_token,omitempty"`
+		Toolchains    []any   `json:"toolchains,omitempty"`
 	}{
 		Workers:       eachPlain(m.Workers),
 		NextPageToken: m.NextPageToken,
+		Toolchains:    eachPlain(m.Toolchains),
 	}
 }
 
 func (m ListWorkersResponse) toSend() ListWorkersResponse {
 	m.Workers = eachToSend(m.Workers)
+	m.Toolchains = eachToSend(m.Toolchains)
 	return m
 }

@@ -2138,3 +2138,27 @@ func (c *Client) ListWorkersAll(ctx context.Context, query ListWorkersQuery) ite
 		query:  query,
 	}, page, items)
 }
+
+/*
+ReportToolchain: Report the toolchain of a worker.
+
+Records the fingerprint of the tools that a worker runs checks with, and replaces the worker's earlier report for these queues.
+A worker reports before its first claim, when its tools change, and again before `ttl_seconds` have passed. `listWorkers` returns
+a queue's fingerprints, and `agwp gate` reuses only the results that were signed with one of them.
+
+If the response is lost, the request is retried automatically.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `work` scope or access to a queue.
+  - invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+*/
+func (c *Client) ReportToolchain(ctx context.Context, request ReportToolchainRequest) (*ReportToolchainResponse, error) {
+	return call[ReportToolchainResponse](ctx, c.transport, operation{
+		id:           "reportToolchain",
+		method:       http.MethodPost,
+		path:         pathOf("/v1/workers/toolchain"),
+		body:         request.toSend(),
+		repeatAlways: true,
+	})
+}

@@ -334,6 +334,10 @@ pub(crate) async fn call(client: &Client, order: &Order) -> Told {
             let call = order.with::<_, String>(call, "page_token", |call, value| call.page_token(value))?;
             json(&call.await?)
         }
+        "reportToolchain" => {
+            let call = client.report_toolchain(order.request()?);
+            json(&call.await?)
+        }
         other => Err(format!("unknown operation {other}").into()),
     }
 }

@@ -1560,6 +1560,27 @@ Idle workers are included. A credential restricted to specific queues sees only 
     pub fn list_workers(&self) -> ListWorkers {
         ListWorkers(Call::new(self, "listWorkers", Method::GET, "/v1/workers", &[]))
     }
+
+    /// Report the toolchain of a worker.
+    ///
+    #[doc = r##"Records the fingerprint of the tools that a worker runs checks with, and replaces the worker's earlier report for these queues.
+A worker reports before its first claim, when its tools change, and again before `ttl_seconds` have passed. `listWorkers` returns
+a queue's fingerprints, and `agwp gate` reuses only the results that were signed with one of them.
+"##]
+    ///
+    /// If the response is lost, the request is retried automatically.
+    ///
+    /// # Errors
+    ///
+    /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
+    /// or one of these:
+    ///
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope or access to a queue."##]
+    #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field."##]
+    pub fn report_toolchain(&self, request: ReportToolchainRequest) -> ReportToolchain {
+        ReportToolchain(Call::new(self, "reportToolchain", Method::POST, "/v1/workers/toolchain", &[]).repeat(Repeat::Always).body(request))
+    }
 }
 
 /// The call that [`Client::get_permissions`] returns. It resolves to [`Permissions`].
@@ -3702,6 +3723,32 @@ impl ListWorkers {
 impl IntoFuture for ListWorkers {
     type Output = Result<ListWorkersResponse, Error>;
     type IntoFuture = Answer<ListWorkersResponse>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        self.0.json()
+    }
+}
+
+/// The call that [`Client::report_toolchain`] returns. It resolves to [`ReportToolchainResponse`].
+#[derive(Clone, Debug)]
+#[must_use = "a call is sent only when it is awaited"]
+pub struct ReportToolchain(Call);
+
+impl ReportToolchain {
+    /// Overrides [`ClientBuilder::timeout`](crate::ClientBuilder::timeout) for this call.
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self(self.0.timeout(timeout))
+    }
+
+    /// Overrides [`ClientBuilder::tries_max`](crate::ClientBuilder::tries_max) for this call.
+    pub fn tries_max(self, tries: u32) -> Self {
+        Self(self.0.tries_max(tries))
+    }
+}
+
+impl IntoFuture for ReportToolchain {
+    type Output = Result<ReportToolchainResponse, Error>;
+    type IntoFuture = Answer<ReportToolchainResponse>;
 
     fn into_future(self) -> Self::IntoFuture {
         self.0.json()

@@ -2832,6 +2832,9 @@ pub struct ListWorkersResponse {
     /// Pass this value as `page_token` to get the next page. Absent on the last page.
     #[serde(rename = "next_page_token", default, skip_serializing_if = "Option::is_none")]
     pub next_page_token: Option<String>,
+    /// If `queue` is set, the sorted fingerprints that the queue's current workers have reported, or else the last one reported, however long ago. A report is current for its `ttl_seconds`, and only until another worker of the queue starts or changes its fingerprint, because that worker may be a replacement. Absent if no worker of the queue has called `reportToolchain`.
+    #[serde(rename = "toolchains", default, skip_serializing_if = "Option::is_none")]
+    pub toolchains: Option<Vec<String>>,
     /// Fields from a newer server that this SDK does not know.
     #[serde(flatten)]
     pub unknown_fields: serde_json::Map<String, serde_json::Value>,
@@ -3186,6 +3189,50 @@ impl RenewLeaseRequest {
 }
 
 impl Message for RenewLeaseRequest {
+    fn name_calls(&mut self) {}
+}
+
+/// The toolchain of a worker.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ReportToolchainRequest {
+    /// The queues that the worker claims from: 1 to 32 names, each 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+    #[serde(rename = "queues")]
+    pub queues: Vec<String>,
+    /// The worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+    #[serde(rename = "worker")]
+    pub worker: String,
+    /// The fingerprint that the worker signs as `execution.toolchain`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+    #[serde(rename = "toolchain")]
+    pub toolchain: String,
+}
+
+impl ReportToolchainRequest {
+    /// Creates a value from its required fields: [`queues`](field@Self::queues), [`worker`](field@Self::worker), [`toolchain`](field@Self::toolchain).
+    #[must_use]
+    pub fn new(queues: impl IntoIterator<Item = impl Into<String>>, worker: impl Into<String>, toolchain: impl Into<String>) -> Self {
+        Self { queues: queues.into_iter().map(Into::into).collect::<Vec<_>>(), worker: worker.into(), toolchain: toolchain.into() }
+    }
+}
+
+impl Message for ReportToolchainRequest {
+    fn name_calls(&mut self) {}
+}
+
+/// The lifetime of a toolchain report.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ReportToolchainResponse {
+    /// For how many seconds the worker counts as current without another report.
+    #[serde(rename = "ttl_seconds")]
+    pub ttl_seconds: i32,
+    /// Fields from a newer server that this SDK does not know.
+    #[serde(flatten)]
+    pub unknown_fields: serde_json::Map<String, serde_json::Value>,
+}
+
+impl Message for ReportToolchainResponse {
     fn name_calls(&mut self) {}
 }
 

@@ -1856,4 +1856,32 @@ export class Operations {
             options,
         }, messages.ListWorkersResponseFromJSON, page);
     }
+    /**
+     * Report the toolchain of a worker.
+     *
+     * Records the fingerprint of the tools that a worker runs checks with, and replaces the worker's earlier report for these queues.
+     * A worker reports before its first claim, when its tools change, and again before `ttl_seconds` have passed. `listWorkers` returns
+     * a queue's fingerprints, and `agwp gate` reuses only the results that were signed with one of them.
+     *
+     *
+     * If the response is lost, the request is retried automatically.
+     *
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `work` scope or access to a queue.
+     * - `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
+     */
+    reportToolchain(request, options = {}) {
+        return this.#caller.json({
+            name: 'reportToolchain',
+            response: 'ReportToolchainResponse',
+            request: (parameters) => new apis.WorkersApi().reportToolchainRequestOpts(parameters),
+            path: {},
+            parameters: {},
+            body: { parameter: 'reportToolchainRequest', of: 'ReportToolchainRequest', given: request },
+            repeat: true,
+            options,
+        }, messages.ReportToolchainResponseFromJSON);
+    }
 }

@@ -484,6 +484,7 @@ export const SHAPES = {
     ListWorkersResponse: {
         workers: { required: true, of: 'WorkerInfo', list: true, },
         nextPageToken: {},
+        toolchains: { list: true, },
     },
     ModelError: {
         code: { required: true, },
@@ -572,6 +573,14 @@ export const SHAPES = {
         holder: { required: true, },
         fencingToken: { required: true, },
         ttlSeconds: {},
+    },
+    ReportToolchainRequest: {
+        queues: { required: true, list: true, },
+        worker: { required: true, },
+        toolchain: { required: true, },
+    },
+    ReportToolchainResponse: {
+        ttlSeconds: { required: true, },
     },
     ReusableResult: {
         queue: { required: true, },

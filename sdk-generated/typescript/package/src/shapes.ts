@@ -487,6 +487,7 @@ export const SHAPES: Record<string, Shape> = {
   ListWorkersResponse: {
     workers: { required: true, of: 'WorkerInfo', list: true, },
     nextPageToken: { },
+    toolchains: { list: true, },
   },
   ModelError: {
     code: { required: true, },
@@ -575,6 +576,14 @@ export const SHAPES: Record<string, Shape> = {
     holder: { required: true, },
     fencingToken: { required: true, },
     ttlSeconds: { },
+  },
+  ReportToolchainRequest: {
+    queues: { required: true, list: true, },
+    worker: { required: true, },
+    toolchain: { required: true, },
+  },
+  ReportToolchainResponse: {
+    ttlSeconds: { required: true, },
   },
   ReusableResult: {
     queue: { required: true, },

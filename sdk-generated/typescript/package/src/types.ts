@@ -80,6 +80,8 @@ export type { QueueInterval } from './messages.js';
 export type { ReleaseJobRequest } from './messages.js';
 export type { ReleaseLeaseRequest } from './messages.js';
 export type { RenewLeaseRequest } from './messages.js';
+export type { ReportToolchainRequest } from './messages.js';
+export type { ReportToolchainResponse } from './messages.js';
 export type { ReusableResult } from './messages.js';
 export type { ReusableResultQuery } from './messages.js';
 export type { SaveStepRequest } from './messages.js';

@@ -81,6 +81,8 @@ if TYPE_CHECKING:
     from agwp._generated.models.release_job_request import ReleaseJobRequest
     from agwp._generated.models.release_lease_request import ReleaseLeaseRequest
     from agwp._generated.models.renew_lease_request import RenewLeaseRequest
+    from agwp._generated.models.report_toolchain_request import ReportToolchainRequest
+    from agwp._generated.models.report_toolchain_response import ReportToolchainResponse
     from agwp._generated.models.reusable_result import ReusableResult
     from agwp._generated.models.reusable_result_query import ReusableResultQuery
     from agwp._generated.models.save_step_request import SaveStepRequest
@@ -175,6 +177,8 @@ __all__ = [
     "ReleaseJobRequest",
     "ReleaseLeaseRequest",
     "RenewLeaseRequest",
+    "ReportToolchainRequest",
+    "ReportToolchainResponse",
     "ReusableResult",
     "ReusableResultQuery",
     "SaveStepRequest",
@@ -270,6 +274,8 @@ _HOMES = {
     "ReleaseJobRequest": "release_job_request",
     "ReleaseLeaseRequest": "release_lease_request",
     "RenewLeaseRequest": "renew_lease_request",
+    "ReportToolchainRequest": "report_toolchain_request",
+    "ReportToolchainResponse": "report_toolchain_response",
     "ReusableResult": "reusable_result",
     "ReusableResultQuery": "reusable_result_query",
     "SaveStepRequest": "save_step_request",

@@ -3893,3 +3893,68 @@ class Operations:
             timeout=timeout,
             tries_max=tries_max,
         ))
+
+    @overload
+    def report_toolchain(
+        self,
+        request: agwp.ReportToolchainRequest,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.ReportToolchainResponse: ...
+
+    @overload
+    def report_toolchain(
+        self,
+        *,
+        queues: List[str],
+        worker: str,
+        toolchain: str,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.ReportToolchainResponse: ...
+
+    def report_toolchain(
+        self,
+        request: Optional[agwp.ReportToolchainRequest] = None,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+        **fields: Any,
+    ) -> agwp.ReportToolchainResponse:
+        r"""Report the toolchain of a worker.
+
+        Records the fingerprint of the tools that a worker runs checks with, and replaces the worker's earlier report for these queues.
+        A worker reports before its first claim, when its tools change, and again before `ttl_seconds` have passed. `listWorkers` returns
+        a queue's fingerprints, and `agwp gate` reuses only the results that were signed with one of them.
+
+
+        If the response is lost, the request is retried automatically.
+
+        Args:
+            request: a request object, as an alternative to the fields below.
+            queues: The queues that the worker claims from: 1 to 32 names, each 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+
+            worker: The worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+            toolchain: The fingerprint that the worker signs as `execution.toolchain`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+
+            timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
+            tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
+
+        Raises:
+            NoAnswer: no response arrived; the request may have taken effect.
+            AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `work` scope or access to a queue.
+                invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+        """
+        return self._call(Call(
+            "reportToolchain",
+            agwp.ReportToolchainResponse,
+            "POST",
+            "/v1/workers/toolchain",
+            body=message_of(agwp.ReportToolchainRequest, request, fields),
+            repeat=True,
+            timeout=timeout,
+            tries_max=tries_max,
+        ))

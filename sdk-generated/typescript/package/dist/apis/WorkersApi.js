@@ -4,6 +4,8 @@
 /* eslint-disable */
 import * as runtime from '../runtime.js';
 import { ListWorkersResponseFromJSON, } from '../models/ListWorkersResponse.js';
+import { ReportToolchainRequestToJSON, } from '../models/ReportToolchainRequest.js';
+import { ReportToolchainResponseFromJSON, } from '../models/ReportToolchainResponse.js';
 /**
  *
  */
@@ -53,6 +55,49 @@ export class WorkersApi extends runtime.BaseAPI {
      */
     async listWorkers(requestParameters = {}, initOverrides) {
         const response = await this.listWorkersRaw(requestParameters, initOverrides);
+        return await response.value();
+    }
+    /**
+     * Creates request options for reportToolchain without sending the request
+     */
+    async reportToolchainRequestOpts(requestParameters) {
+        if (requestParameters['reportToolchainRequest'] == null) {
+            throw new runtime.RequiredError('reportToolchainRequest', 'Required parameter "reportToolchainRequest" was null or undefined when calling reportToolchain().');
+        }
+        const queryParameters = {};
+        const headerParameters = {};
+        headerParameters['Content-Type'] = 'application/json';
+        if (this.configuration && this.configuration.accessToken) {
+            const token = this.configuration.accessToken;
+            const tokenString = await token("bearer", []);
+            if (tokenString) {
+                headerParameters["Authorization"] = `Bearer ${tokenString}`;
+            }
+        }
+        let urlPath = `/v1/workers/toolchain`;
+        return {
+            path: urlPath,
+            method: 'POST',
+            headers: headerParameters,
+            query: queryParameters,
+            body: ReportToolchainRequestToJSON(requestParameters['reportToolchainRequest']),
+        };
+    }
+    /**
+     * Records the fingerprint of the tools that a worker runs checks with, and replaces the worker\'s earlier report for these queues. A worker reports before its first claim, when its tools change, and again before `ttl_seconds` have passed. `listWorkers` returns a queue\'s fingerprints, and `agwp gate` reuses only the results that were signed with one of them.
+     * Report the toolchain of a worker
+     */
+    async reportToolchainRaw(requestParameters, initOverrides) {
+        const requestOptions = await this.reportToolchainRequestOpts(requestParameters);
+        const response = await this.request(requestOptions, initOverrides);
+        return new runtime.JSONApiResponse(response, (jsonValue) => ReportToolchainResponseFromJSON(jsonValue));
+    }
+    /**
+     * Records the fingerprint of the tools that a worker runs checks with, and replaces the worker\'s earlier report for these queues. A worker reports before its first claim, when its tools change, and again before `ttl_seconds` have passed. `listWorkers` returns a queue\'s fingerprints, and `agwp gate` reuses only the results that were signed with one of them.
+     * Report the toolchain of a worker
+     */
+    async reportToolchain(requestParameters, initOverrides) {
+        const response = await this.reportToolchainRaw(requestParameters, initOverrides);
         return await response.value();
     }
 }

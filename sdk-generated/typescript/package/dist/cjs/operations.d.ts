@@ -1202,4 +1202,21 @@ export declare class Operations {
      * - `invalid_argument`: A parameter is malformed or out of range, or the page token was not issued by this operation.
      */
     listWorkers(query?: types.ListWorkersQuery, options?: CallOptions): Paged<messages.ListWorkersResponse, messages.WorkerInfo>;
+    /**
+     * Report the toolchain of a worker.
+     *
+     * Records the fingerprint of the tools that a worker runs checks with, and replaces the worker's earlier report for these queues.
+     * A worker reports before its first claim, when its tools change, and again before `ttl_seconds` have passed. `listWorkers` returns
+     * a queue's fingerprints, and `agwp gate` reuses only the results that were signed with one of them.
+     *
+     *
+     * If the response is lost, the request is retried automatically.
+     *
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `work` scope or access to a queue.
+     * - `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
+     */
+    reportToolchain(request: messages.ReportToolchainRequest, options?: CallOptions): Promise<messages.ReportToolchainResponse>;
 }

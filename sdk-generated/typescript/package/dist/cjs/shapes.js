@@ -487,6 +487,7 @@ exports.SHAPES = {
     ListWorkersResponse: {
         workers: { required: true, of: 'WorkerInfo', list: true, },
         nextPageToken: {},
+        toolchains: { list: true, },
     },
     ModelError: {
         code: { required: true, },
@@ -575,6 +576,14 @@ exports.SHAPES = {
         holder: { required: true, },
         fencingToken: { required: true, },
         ttlSeconds: {},
+    },
+    ReportToolchainRequest: {
+        queues: { required: true, list: true, },
+        worker: { required: true, },
+        toolchain: { required: true, },
+    },
+    ReportToolchainResponse: {
+        ttlSeconds: { required: true, },
     },
     ReusableResult: {
         queue: { required: true, },

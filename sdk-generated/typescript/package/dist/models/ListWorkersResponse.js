@@ -21,6 +21,7 @@ export function ListWorkersResponseFromJSONTyped(json, ignoreDiscriminator) {
     return {
         'workers': (json['workers'].map(WorkerInfoFromJSON)),
         'nextPageToken': json['next_page_token'] == null ? undefined : json['next_page_token'],
+        'toolchains': json['toolchains'] == null ? undefined : json['toolchains'],
     };
 }
 export function ListWorkersResponseToJSON(json) {
@@ -33,5 +34,6 @@ export function ListWorkersResponseToJSONTyped(value, ignoreDiscriminator = fals
     return {
         'workers': (value['workers'].map(WorkerInfoToJSON)),
         'next_page_token': value['nextPageToken'],
+        'toolchains': value['toolchains'],
     };
 }

@@ -82,6 +82,8 @@ export * from './QueueInterval.js';
 export * from './ReleaseJobRequest.js';
 export * from './ReleaseLeaseRequest.js';
 export * from './RenewLeaseRequest.js';
+export * from './ReportToolchainRequest.js';
+export * from './ReportToolchainResponse.js';
 export * from './ReusableResult.js';
 export * from './ReusableResultQuery.js';
 export * from './SaveStepRequest.js';

@@ -14,6 +14,16 @@ import {
     ProblemFromJSON,
     ProblemToJSON,
 } from '../models/Problem.js';
+import {
+    type ReportToolchainRequest,
+    ReportToolchainRequestFromJSON,
+    ReportToolchainRequestToJSON,
+} from '../models/ReportToolchainRequest.js';
+import {
+    type ReportToolchainResponse,
+    ReportToolchainResponseFromJSON,
+    ReportToolchainResponseToJSON,
+} from '../models/ReportToolchainResponse.js';
 
 export interface ListWorkersRequest {
     /**
@@ -29,6 +39,13 @@ export interface ListWorkersRequest {
      * The `next_page_token` from the previous page, 1 to 1024 characters. Omit it to get the first page.
      */
     pageToken?: string;
+}
+
+export interface ReportToolchainOperationRequest {
+    /**
+     *
+     */
+    reportToolchainRequest: ReportToolchainRequest;
 }
 
 /**
@@ -92,6 +109,63 @@ export class WorkersApi extends runtime.BaseAPI {
      */
     async listWorkers(requestParameters: ListWorkersRequest = {}, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<ListWorkersResponse> {
         const response = await this.listWorkersRaw(requestParameters, initOverrides);
+        return await response.value();
+    }
+
+    /**
+     * Creates request options for reportToolchain without sending the request
+     */
+    async reportToolchainRequestOpts(requestParameters: ReportToolchainOperationRequest): Promise<runtime.RequestOpts> {
+        if (requestParameters['reportToolchainRequest'] == null) {
+            throw new runtime.RequiredError(
+                'reportToolchainRequest',
+                'Required parameter "reportToolchainRequest" was null or undefined when calling reportToolchain().'
+            );
+        }
+
+        const queryParameters: any = {};
+
+        const headerParameters: runtime.HTTPHeaders = {};
+
+        headerParameters['Content-Type'] = 'application/json';
+
+        if (this.configuration && this.configuration.accessToken) {
+            const token = this.configuration.accessToken;
+            const tokenString = await token("bearer", []);
+
+            if (tokenString) {
+                headerParameters["Authorization"] = `Bearer ${tokenString}`;
+            }
+        }
+
+        let urlPath = `/v1/workers/toolchain`;
+
+        return {
+            path: urlPath,
+            method: 'POST',
+            headers: headerParameters,
+            query: queryParameters,
+            body: ReportToolchainRequestToJSON(requestParameters['reportToolchainRequest']),
+        };
+    }
+
+    /**
+     * Records the fingerprint of the tools that a worker runs checks with, and replaces the worker\'s earlier report for these queues. A worker reports before its first claim, when its tools change, and again before `ttl_seconds` have passed. `listWorkers` returns a queue\'s fingerprints, and `agwp gate` reuses only the results that were signed with one of them.
+     * Report the toolchain of a worker
+     */
+    async reportToolchainRaw(requestParameters: ReportToolchainOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<ReportToolchainResponse>> {
+        const requestOptions = await this.reportToolchainRequestOpts(requestParameters);
+        const response = await this.request(requestOptions, initOverrides);
+
+        return new runtime.JSONApiResponse(response, (jsonValue) => ReportToolchainResponseFromJSON(jsonValue));
+    }
+
+    /**
+     * Records the fingerprint of the tools that a worker runs checks with, and replaces the worker\'s earlier report for these queues. A worker reports before its first claim, when its tools change, and again before `ttl_seconds` have passed. `listWorkers` returns a queue\'s fingerprints, and `agwp gate` reuses only the results that were signed with one of them.
+     * Report the toolchain of a worker
+     */
+    async reportToolchain(requestParameters: ReportToolchainOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<ReportToolchainResponse> {
+        const response = await this.reportToolchainRaw(requestParameters, initOverrides);
         return await response.value();
     }
 

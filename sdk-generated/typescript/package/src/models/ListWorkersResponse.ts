@@ -26,6 +26,13 @@ export interface ListWorkersResponse {
      * Pass this value as `page_token` to get the next page. Absent on the last page.
      */
     nextPageToken?: string;
+    /**
+     * If `queue` is set, the sorted fingerprints that the queue's current workers have reported, or else the last one reported,
+     * however long ago. A report is current for its `ttl_seconds`, and only until another worker of the queue starts or changes its
+     * fingerprint, because that worker may be a replacement. Absent if no worker of the queue has called `reportToolchain`.
+     *
+     */
+    toolchains?: Array<string>;
 }
 
 /**
@@ -48,6 +55,7 @@ export function ListWorkersResponseFromJSONTyped(json: any, ignoreDiscriminator:
 
         'workers': ((json['workers'] as Array<any>).map(WorkerInfoFromJSON)),
         'nextPageToken': json['next_page_token'] == null ? undefined : json['next_page_token'],
+        'toolchains': json['toolchains'] == null ? undefined : json['toolchains'],
     };
 }
 
@@ -64,5 +72,6 @@ export function ListWorkersResponseToJSONTyped(value?: ListWorkersResponse | nul
 
         'workers': ((value['workers'] as Array<any>).map(WorkerInfoToJSON)),
         'next_page_token': value['nextPageToken'],
+        'toolchains': value['toolchains'],
     };
 }

@@ -16,9 +16,19 @@ class ListWorkersResponse(Page):
     next_page_token: Optional[Annotated[str, Field(strict=True)]] = None
     r"""Pass this value as `page_token` to get the next page. Absent on the last page.
     """
+    toolchains: Optional[List[Annotated[str, Field(strict=True)]]] = None
+    r"""If `queue` is set, the sorted fingerprints that the queue's current workers have reported, or else the last one reported,
+    however long ago. A report is current for its `ttl_seconds`, and only until another worker of the queue starts or changes its
+    fingerprint, because that worker may be a replacement. Absent if no worker of the queue has called `reportToolchain`.
+
+    """
 
     _page = ("workers", "next_page_token", "page_token")
 
     def __iter__(self) -> Iterator[WorkerInfo]:  # type: ignore[override]  # Other models give their fields.
+        """Yields the items of this page and all later pages, which are fetched on demand."""
+        return every_item(self)
+
+    def __iter__(self) -> Iterator[str]:  # type: ignore[override]  # Other models give their fields.
         """Yields the items of this page and all later pages, which are fetched on demand."""
         return every_item(self)

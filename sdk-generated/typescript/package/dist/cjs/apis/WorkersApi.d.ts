@@ -2,6 +2,8 @@
 
 import * as runtime from '../runtime.js';
 import { type ListWorkersResponse } from '../models/ListWorkersResponse.js';
+import { type ReportToolchainRequest } from '../models/ReportToolchainRequest.js';
+import { type ReportToolchainResponse } from '../models/ReportToolchainResponse.js';
 export interface ListWorkersRequest {
     /**
      * Only workers that claim from this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
@@ -16,6 +18,12 @@ export interface ListWorkersRequest {
      * The `next_page_token` from the previous page, 1 to 1024 characters. Omit it to get the first page.
      */
     pageToken?: string;
+}
+export interface ReportToolchainOperationRequest {
+    /**
+     *
+     */
+    reportToolchainRequest: ReportToolchainRequest;
 }
 /**
  *
@@ -35,4 +43,18 @@ export declare class WorkersApi extends runtime.BaseAPI {
      * List recently seen workers
      */
     listWorkers(requestParameters?: ListWorkersRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<ListWorkersResponse>;
+    /**
+     * Creates request options for reportToolchain without sending the request
+     */
+    reportToolchainRequestOpts(requestParameters: ReportToolchainOperationRequest): Promise<runtime.RequestOpts>;
+    /**
+     * Records the fingerprint of the tools that a worker runs checks with, and replaces the worker\'s earlier report for these queues. A worker reports before its first claim, when its tools change, and again before `ttl_seconds` have passed. `listWorkers` returns a queue\'s fingerprints, and `agwp gate` reuses only the results that were signed with one of them.
+     * Report the toolchain of a worker
+     */
+    reportToolchainRaw(requestParameters: ReportToolchainOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<ReportToolchainResponse>>;
+    /**
+     * Records the fingerprint of the tools that a worker runs checks with, and replaces the worker\'s earlier report for these queues. A worker reports before its first claim, when its tools change, and again before `ttl_seconds` have passed. `listWorkers` returns a queue\'s fingerprints, and `agwp gate` reuses only the results that were signed with one of them.
+     * Report the toolchain of a worker
+     */
+    reportToolchain(requestParameters: ReportToolchainOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<ReportToolchainResponse>;
 }

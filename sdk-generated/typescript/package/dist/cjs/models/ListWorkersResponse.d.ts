@@ -15,6 +15,13 @@ export interface ListWorkersResponse {
      * Pass this value as `page_token` to get the next page. Absent on the last page.
      */
     nextPageToken?: string;
+    /**
+     * If `queue` is set, the sorted fingerprints that the queue's current workers have reported, or else the last one reported,
+     * however long ago. A report is current for its `ttl_seconds`, and only until another worker of the queue starts or changes its
+     * fingerprint, because that worker may be a replacement. Absent if no worker of the queue has called `reportToolchain`.
+     *
+     */
+    toolchains?: Array<string>;
 }
 /**
  * Check if a given object implements the ListWorkersResponse interface.

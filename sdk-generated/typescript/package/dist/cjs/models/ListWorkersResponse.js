@@ -28,6 +28,7 @@ function ListWorkersResponseFromJSONTyped(json, ignoreDiscriminator) {
     return {
         'workers': (json['workers'].map(WorkerInfo_js_1.WorkerInfoFromJSON)),
         'nextPageToken': json['next_page_token'] == null ? undefined : json['next_page_token'],
+        'toolchains': json['toolchains'] == null ? undefined : json['toolchains'],
     };
 }
 function ListWorkersResponseToJSON(json) {
@@ -40,5 +41,6 @@ function ListWorkersResponseToJSONTyped(value, ignoreDiscriminator = false) {
     return {
         'workers': (value['workers'].map(WorkerInfo_js_1.WorkerInfoToJSON)),
         'next_page_token': value['nextPageToken'],
+        'toolchains': value['toolchains'],
     };
 }

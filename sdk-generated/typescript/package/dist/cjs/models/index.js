@@ -98,6 +98,8 @@ __exportStar(require("./QueueInterval.js"), exports);
 __exportStar(require("./ReleaseJobRequest.js"), exports);
 __exportStar(require("./ReleaseLeaseRequest.js"), exports);
 __exportStar(require("./RenewLeaseRequest.js"), exports);
+__exportStar(require("./ReportToolchainRequest.js"), exports);
+__exportStar(require("./ReportToolchainResponse.js"), exports);
 __exportStar(require("./ReusableResult.js"), exports);
 __exportStar(require("./ReusableResultQuery.js"), exports);
 __exportStar(require("./SaveStepRequest.js"), exports);

@@ -14,7 +14,9 @@ import java.util.stream.Stream;
  */
 public record TestCase(String className, String name, String seconds, Result result, String message, String text, List<TestCase> runs) {
   /** A {@code FLAKY} test passed after a failure. The last three constants are named after their XML elements. */
-  public enum Result { PASSED, FLAKY, FAILURE, ERROR, SKIPPED }
+  public enum Result {
+    PASSED, FLAKY, FAILURE, ERROR, SKIPPED
+  }
 
   private static final int MESSAGE_LINES = 8;
 

@@ -115,6 +115,9 @@ internal fun filled(message: ReleaseLeaseRequest): ReleaseLeaseRequest = message
 internal fun filled(message: RenewLeaseRequest): RenewLeaseRequest = message.copy(
 )
 
+internal fun filled(message: ReportToolchainRequest): ReportToolchainRequest = message.copy(
+)
+
 internal fun filled(message: ReusableResultQuery): ReusableResultQuery = message.copy(
 )
 

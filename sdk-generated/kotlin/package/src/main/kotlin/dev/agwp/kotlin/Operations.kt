@@ -1639,4 +1639,30 @@ open class Operations internal constructor(internal val transport: Transport) {
     transport.items(Call(ListWorkersResponse::class.java, "GET", "/v1/workers")
       .operationId("listWorkers")
       .query(given("queue" to queue, "page_size" to pageSize, "page_token" to pageToken, )), "next_page_token", "page_token") { it.workers }
+
+  /**
+   * Report the toolchain of a worker.
+   *
+   * Records the fingerprint of the tools that a worker runs checks with, and replaces the worker's earlier report for these queues. A worker reports before its first claim, when its tools change, and again before `ttl_seconds` have passed. `listWorkers` returns a queue's fingerprints, and `agwp gate` reuses only the results that were signed with one of them.
+   *
+   * If the response is lost, the request is retried automatically.
+   *
+   * @param queues The queues that the worker claims from: 1 to 32 names, each 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+   * @param worker The worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+   * @param toolchain The fingerprint that the worker signs as `execution.toolchain`, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
+   * - `unauthenticated`:
+   * - `permission_denied`:
+   * - `invalid_argument`:
+   */
+  suspend fun reportToolchain(queues: kotlin.collections.List<kotlin.String>, worker: kotlin.String, toolchain: kotlin.String, ): ReportToolchainResponse =
+    reportToolchain(ReportToolchainRequest(queues = queues, worker = worker, toolchain = toolchain, ))
+
+  /** Report the toolchain of a worker, using a request object. */
+  suspend fun reportToolchain(request: ReportToolchainRequest): ReportToolchainResponse =
+    transport.carry(Call(ReportToolchainResponse::class.java, "POST", "/v1/workers/toolchain")
+      .operationId("reportToolchain")
+      .body(filled(request))
+      .repeatAlways())
 }

@@ -34,6 +34,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  *
  * @param workers The workers on this page, sorted by holder name.
  * @param nextPageToken Pass this value as `page_token` to get the next page. Absent on the last page.
+ * @param toolchains If `queue` is set, the sorted fingerprints that the queue's current workers have reported, or else the last one reported, however long ago. A report is current for its `ttl_seconds`, and only until another worker of the queue starts or changes its fingerprint, because that worker may be a replacement. Absent if no worker of the queue has called `reportToolchain`.
  */
 
 
@@ -47,7 +48,12 @@ data class ListWorkersResponse (
     /* Pass this value as `page_token` to get the next page. Absent on the last page. */
     @param:JsonProperty("next_page_token")
     @get:JsonProperty("next_page_token")
-    val nextPageToken: kotlin.String? = null
+    val nextPageToken: kotlin.String? = null,
+
+    /* If `queue` is set, the sorted fingerprints that the queue's current workers have reported, or else the last one reported, however long ago. A report is current for its `ttl_seconds`, and only until another worker of the queue starts or changes its fingerprint, because that worker may be a replacement. Absent if no worker of the queue has called `reportToolchain`.  */
+    @param:JsonProperty("toolchains")
+    @get:JsonProperty("toolchains")
+    val toolchains: kotlin.collections.List<kotlin.String>? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
 
