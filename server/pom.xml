@@ -479,6 +479,7 @@
                     <include>dev/agwp/server/cli/TextFile.class</include>
                     <include>dev/agwp/server/cli/Version.class</include>
                     <include>dev/agwp/server/cli/YamlDocument*.class</include>
+                    <include>dev/agwp/server/cli/YamlExpansion*.class</include>
                     <include>dev/agwp/server/http/PemFiles.class</include>
                     <include>dev/agwp/spec/check/*.class</include>
                     <include>dev/agwp/spec/diff/gate/Terminal.class</include>
