@@ -16,6 +16,8 @@ inputs:
       The path of the checks file, in the commit and in its base: the base branch of the pull request or merge queue, or else the default branch.
       The commit must pass the base's checks, and its own new or changed ones.
     default: checks.yaml
+  base:
+    description: The base branch outside pull requests and merge queues, such as a release branch. By default, the default branch.
   commit:
     description: The commit to check.
     default: HEAD
@@ -88,6 +90,7 @@ runs:
         CHECKS: ${{ inputs.checks }}
         MERGE_QUEUE_BASE: ${{ github.event.merge_group.base_ref }}
         DEFAULT_BRANCH: ${{ github.event.repository.default_branch }}
+        BASE: ${{ inputs.base }}
         COMMIT: ${{ inputs.commit }}
         TIMEOUT: ${{ inputs.timeout }}
         ATTESTATIONS: ${{ inputs.attestations }}
@@ -105,7 +108,7 @@ runs:
         if [ -n "$CA_FILE" ]; then export AGWP_CA_FILE=$CA_FILE; fi
         # git does not search for a repository that another user owns, as in a container job. Naming it works in every version of git.
         if [ -e .git ]; then export GIT_DIR=$PWD/.git GIT_WORK_TREE=$PWD; fi
-        base=$("$GITHUB_ACTION_PATH/fetch-base" "${GITHUB_BASE_REF:-${MERGE_QUEUE_BASE#refs/heads/}}" "$DEFAULT_BRANCH")
+        base=$("$GITHUB_ACTION_PATH/fetch-base" "${GITHUB_BASE_REF:-${MERGE_QUEUE_BASE#refs/heads/}}" "${BASE:-$DEFAULT_BRANCH}")
         options=(--base "$base" --commit "$COMMIT" --timeout "$TIMEOUT" --rerun-failed --markdown "$GITHUB_STEP_SUMMARY")
         if [ -n "$OIDC_AUDIENCE" ]; then options+=(--github-oidc-audience "$OIDC_AUDIENCE"); fi
         if [ -n "$ATTESTATIONS" ]; then options+=(--attestations "$ATTESTATIONS"); fi

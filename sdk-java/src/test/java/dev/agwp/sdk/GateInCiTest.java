@@ -146,7 +146,9 @@ final class GateInCiTest {
       "github | change | github.event.merge_group.base_ref=refs/heads/release/1 GITHUB_REF=refs/heads/gh-readonly-queue/release/1/pr-1 | release",
       "github | change | GITHUB_REF=refs/heads/change | main",
       "github | change | GITHUB_REF=refs/tags/main | main",
+      "github | change | GITHUB_REF=refs/heads/change inputs.base=release/1 | release",
       "github | landed | GITHUB_REF=refs/heads/main | landed",
+      "github | landed | GITHUB_REF=refs/tags/v1 | landed",
       "gitlab | change | CI_MERGE_REQUEST_TARGET_BRANCH_NAME=release/1 | release",
       "gitlab | change | CI_COMMIT_BRANCH=change | main",
       "gitlab | landed | CI_COMMIT_BRANCH=main | landed"})
@@ -161,7 +163,7 @@ final class GateInCiTest {
     event.clear();
     for (String variable : variables.split(" ", -1)) {
       String[] parts = variable.split("=", 2);
-      (variable.startsWith("github.") ? context : event).put(parts[0], parts[1]);
+      (variable.matches("(github|inputs)[.].*") ? context : event).put(parts[0], parts[1]);
     }
     startWorker();
 

@@ -57,8 +57,26 @@ final class BaseChecksTest {
         + check.has("own"))).containsExactly("unit passed false", "unit passed true", "deploy not_run true");
     assertThat(site.directory.resolve("junit.xml")).content().contains("name=\"unit\"", "name=\"unit+own\"", "not run: it needs the secret");
     assertThat(site.directory.resolve("summary.md")).content().contains("origin/main:checks.yaml", "new or changed", "secret DEPLOY_KEY");
-    assertThat(site.expect(0, VERIFY)).contains("unit.json, signed", "unit+own.json, signed", "Not run: deploy");
+    assertThat(site.expect(0, VERIFY)).contains("unit.json, signed", "unit+own.json, signed", "Not run: deploy")
+        .endsWith(". Not run: deploy.\n");
     assertThat(site.expect(1, "rm ../out/unit+own.json; " + VERIFY)).endsWith(": unit+own\n");
+  }
+
+  @Test
+  void first_checks_file_counts_whole_including_its_checks_with_secrets() throws IOException {
+    site.shell("mkdir ../out; git push -q origin $(git commit-tree -m Empty $(git mktree < /dev/null)):refs/heads/empty");
+    site.commit("checks: {lint: {run: exit 0}, unit: {run: exit 1, secrets: [REGISTRY_TOKEN]}}");
+
+    assertThat(site.expect(1, VERIFY + " --base origin/empty")).endsWith(": lint, unit\n");
+  }
+
+  @Test
+  void script_that_loses_a_failure_is_rejected_unless_its_commit_is_historical() throws IOException {
+    site.commit("checks: {unit: {run: \"false && true\\ntrue\"}}");
+    assertThat(site.expect(2, "git push -q origin main; agwp gate --plan")).contains("bash would ignore a failure");
+
+    site.commit("checks: {unit: {run: exit 0}}");
+    assertThat(site.expect(0, "git push -q origin main; agwp gate --plan --commit HEAD~")).contains("unit");
   }
 
   @Test

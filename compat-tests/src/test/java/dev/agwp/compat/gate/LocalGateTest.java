@@ -84,6 +84,7 @@ final class LocalGateTest {
     assertThat(site.expect(2, gate.replace("; ", "; cd ../other; ") + " --dirty")).contains("src/shop/__init__.py differs from commit");
     assertThat(site.expect(2, "touch src/shop/local.py; " + gate + " --dirty")).contains("git ignores src/shop/local.py");
     site.shell("rm src/shop/local.py");
+    assertThat(site.expect(2, "echo '# edited' >> checks.yaml; " + gate)).contains("src/shop/__init__.py differs from commit");
     site.expect(0, gate + " --dirty");
     assertThat(site.expect(2, "echo > notes; export DURING_CHECK='echo >> ~/../repository/notes'; " + gate + " --dirty"))
         .contains("notes differs from commit").doesNotContain("Gate passed");

@@ -12,8 +12,9 @@ import java.util.Optional;
  * @param gates one or two, in the order in which they run. The commit's versions of checks are a separate gate, because the names collide.
  * @param notRun why each check that would receive a new secret does not run. These checks do not decide, or no secret could be added.
  * @param landed whether the commit is on the base branch
+ * @param historical whether the base branch has advanced beyond the commit, whose file can then not be fixed
  */
-public record RequiredChecks(List<Gate> gates, Map<Check, String> notRun, boolean landed) {
+public record RequiredChecks(List<Gate> gates, Map<Check, String> notRun, boolean landed, boolean historical) {
   /**
    * Checks that run together.
    *
@@ -38,7 +39,7 @@ public record RequiredChecks(List<Gate> gates, Map<Check, String> notRun, boolea
 
   /** Requires exactly the checks of one file. */
   public static RequiredChecks of(ChecksSource source) {
-    return new RequiredChecks(List.of(new Gate(source)), Map.of(), false);
+    return new RequiredChecks(List.of(new Gate(source)), Map.of(), false, false);
   }
 
   /**
@@ -60,26 +61,21 @@ public record RequiredChecks(List<Gate> gates, Map<Check, String> notRun, boolea
   /**
    * Applies the rule to the checks file at a path of both revisions.
    *
-   * @throws InvalidInputException if a file is invalid, or no check could decide
+   * @throws InvalidInputException if a file is invalid, or neither revision has one
    */
   public static RequiredChecks of(Base base, String path, GitCommit commit) {
     Optional<ChecksSource> own = ChecksSource.ofCommit(commit, path);
-    if (base.tip().contains(commit)) {
-      return new RequiredChecks(List.of(new Gate(own.orElseThrow(() -> ChecksSource.missing(commit, path)))), Map.of(), true);
+    boolean landed = base.tip().contains(commit);
+    Optional<Gate> ofBase = landed ? Optional.empty() : ChecksSource.ofBase(base, path).map(Gate::new);
+    if (ofBase.isEmpty()) {
+      Gate gate = new Gate(own.orElseThrow(() -> ChecksSource.missing(commit, path)));
+      return new RequiredChecks(List.of(gate), Map.of(), landed, landed && !base.tip().id().equals(commit.id()));
     }
-    List<Gate> gates = new ArrayList<>(ChecksSource.ofBase(base, path).map(Gate::new).stream().toList());
-    if (own.isEmpty() && gates.isEmpty()) {
-      throw ChecksSource.missing(commit, path);
-    }
-    ChangedChecks changed = ChangedChecks.between(gates.isEmpty() ? List.of() : gates.get(0).checks(),
-        own.map(source -> source.file().checks()).orElse(List.of()));
-    if (gates.isEmpty() && changed.checks().stream().allMatch(Check::optional)) {
-      throw new InvalidInputException("Every required check in " + path + " needs a secret, and the base has no such file to request one. "
-          + "Add a check that needs no secret.");
-    }
+    List<Gate> gates = new ArrayList<>(List.of(ofBase.get()));
+    ChangedChecks changed = ChangedChecks.between(ofBase.get().checks(), own.map(source -> source.file().checks()).orElse(List.of()));
     // A gate without checks does not run, but its file must still be valid.
-    own.ifPresent(source -> gates.add(new Gate(source, changed.checks(), !gates.isEmpty())));
-    return new RequiredChecks(gates, changed.notRun(), false);
+    own.ifPresent(source -> gates.add(new Gate(source, changed.checks(), true)));
+    return new RequiredChecks(gates, changed.notRun(), false, false);
   }
 
   /** Returns the gates that have checks. */
@@ -89,7 +85,9 @@ public record RequiredChecks(List<Gate> gates, Map<Check, String> notRun, boolea
 
   /** Throws {@link InvalidInputException} if the commit's own file, including its unchanged checks, cannot decide about the commit. */
   public void validateOwn(GitCommit commit) {
-    gates.stream().map(Gate::source).filter(ChecksSource::isOwn).forEach(source -> OwnChecks.validate(source.file(), commit));
+    if (!historical) {
+      gates.stream().map(Gate::source).filter(ChecksSource::isOwn).forEach(source -> OwnChecks.validate(source.file(), commit));
+    }
   }
 
   /** Returns a sentence for each check that does not run. */

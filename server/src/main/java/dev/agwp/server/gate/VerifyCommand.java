@@ -164,7 +164,9 @@ public final class VerifyCommand implements Callable<Integer> {
     }
     boolean allRequired = required.notRun().isEmpty() && findings.stream().noneMatch(finding -> finding.check().optional());
     String all = allRequired ? "every check" : "every required check";
-    print(unverified.isEmpty() ? "Verified: " + all + " passed for commit " + commit.id() + "."
+    String notRun = required.notRun().isEmpty() ? ""
+        : " Not run: " + String.join(", ", required.notRun().keySet().stream().map(Check::name).toList()) + ".";
+    print(unverified.isEmpty() ? "Verified: " + all + " passed for commit " + commit.id() + "." + notRun
         : "NOT VERIFIED for commit " + commit.id() + ": " + String.join(", ", unverified));
     return unverified.isEmpty() ? ExitCode.OK : NOT_VERIFIED;
   }

@@ -38,8 +38,8 @@ public final class WorkTreeGuard {
     for (Path root : workTrees) {
       references.stream().filter(reference -> reference.workTree().equals(root)).findFirst().ifPresent(reference -> {
         Stream<String> changes = isSnapshot && current.equals(Optional.of(root)) ? changesSinceSnapshot(root, commit) : changes(root, commit);
-        // Python writes its caches while the checks run.
-        changes.filter(name -> !name.contains("__pycache__/")).findFirst().ifPresent(name -> {
+        // Python writes its caches while the checks run, and a local gate accepts an uncommitted checks file.
+        changes.filter(name -> !name.contains("__pycache__/") && !name.equals(ChecksSource.DEFAULT_PATH)).findFirst().ifPresent(name -> {
           throw error(reference, name + " differs from commit " + commit.abbreviated(),
               "Make the work tree match the commit, check the work tree with --dirty, ");
         });

@@ -219,6 +219,8 @@ final class ChecksTemplateTest {
       Makefile | lint: ; vale *.md
       package.json | {"scripts": {"lint": "prettier --check ."}}
       .markdownlint.json | {}
+      Makefile | lint: ; codespell
+      scripts/lint.sh | grep -L Copyright *.md
       """)
   void project_that_may_read_its_markdown_files_gets_no_inputs(String file, String content) throws IOException {
     write("pom.xml", "", "README.md", "");
