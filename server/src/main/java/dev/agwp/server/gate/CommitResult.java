@@ -59,7 +59,7 @@ public record CommitResult(RequiredChecks required, List<GateResult> results) {
     String notRun = String.join("", required.notRunLines().stream().map(line -> line.indent(4) + "\n").toList());
     List<String> headings = required.toRun().stream()
         .map(gate -> results.size() > 1 ? "Checks: `" + gate.description().replace('`', '\'') + "`\n\n" : "").toList();
-    long reserved = size(notRun) + size(String.join("", headings));
+    long reserved = (long) size(notRun) + size(String.join("", headings));
     StringBuilder text = new StringBuilder();
     for (int i = results.size() - 1; i >= 0; i--) {
       String report = MarkdownReport.of(results.get(i), existingBytes, reserved);
