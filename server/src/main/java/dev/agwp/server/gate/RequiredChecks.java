@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The rule of {@code gate}, {@code verify} and {@code land}: a commit must pass its base's checks, and its own new or changed ones.
+ * The rule for gating, verifying and landing: a commit must pass its base's checks, and its own new or changed ones.
  *
  * @param gates one or two, in the order in which they run. The commit's versions of checks are a separate gate, because the names collide.
  * @param notRun why each check that would receive a new secret does not run. These checks do not decide, or no secret could be added.
