@@ -28,7 +28,3 @@ class ListWorkersResponse(Page):
     def __iter__(self) -> Iterator[WorkerInfo]:  # type: ignore[override]  # Other models give their fields.
         """Yields the items of this page and all later pages, which are fetched on demand."""
         return every_item(self)
-
-    def __iter__(self) -> Iterator[str]:  # type: ignore[override]  # Other models give their fields.
-        """Yields the items of this page and all later pages, which are fetched on demand."""
-        return every_item(self)
