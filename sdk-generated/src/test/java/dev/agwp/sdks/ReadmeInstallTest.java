@@ -10,7 +10,7 @@ import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.Queries.ListJobsQuery;
 import dev.agwp.sdk.testing.HostedServer;
-import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>{@code install/LANGUAGE.properties} supplies what a README assumes, in bash syntax: {@code project} creates the user's project, and
  * {@code packages} lists the built files that the user copies.
  */
-@CiTier
+@Thorough
 @Execution(ExecutionMode.CONCURRENT)
 final class ReadmeInstallTest {
   private static final Path MODULE = Path.of("").toAbsolutePath();

@@ -9,7 +9,6 @@ import dev.agwp.sdk.Queries.GetJobLogQuery;
 import dev.agwp.sdk.model.JobLog;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.JobLogs;
-import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Thorough;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -28,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("languages")
 @Execution(ExecutionMode.CONCURRENT)
-@CiTier
+@Thorough
 public final class AttemptsConformanceTest extends DrivenWorker {
   private static final String APPEND = "/log ";
   private static final String RELEASE = "/release ";
@@ -122,7 +121,6 @@ public final class AttemptsConformanceTest extends DrivenWorker {
   }
 
   @Test
-  @Thorough
   void an_upload_that_outlasts_its_limit_skips_to_the_end_of_the_log_and_warns() {
     String jobId = running();
     delayAppends();

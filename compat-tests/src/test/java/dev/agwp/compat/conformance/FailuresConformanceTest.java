@@ -12,7 +12,7 @@ import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.ServerProcess;
-import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("languages")
 @Execution(ExecutionMode.CONCURRENT)
-@CiTier
+@Thorough
 public final class FailuresConformanceTest extends DrivenWorker {
   private static final String UNREACHABLE = "the server is unreachable";
   private static final String STILL_RUNNING = "the handler is still running";

@@ -11,7 +11,7 @@ import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.ServerProcess;
-import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("languages")
 @Execution(ExecutionMode.CONCURRENT)
-@CiTier
+@Thorough
 public final class PipelineConformanceTest extends DrivenWorker {
   private static final Pattern MAX_JOBS = Pattern.compile("\"max_jobs\": ?(\\d+)");
 

@@ -12,8 +12,8 @@ import dev.agwp.compat.Driver;
 import dev.agwp.sdk.Queries.GetJobLogQuery;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.testing.SharedServer;
-import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("languages")
 @Execution(ExecutionMode.CONCURRENT)
-@CiTier
+@Thorough
 public final class TypedJobsConformanceTest extends DrivenWorker {
   private static final ObjectMapper JSON = new ObjectMapper().findAndRegisterModules();
   private static final String COMMIT = "4b".repeat(20);

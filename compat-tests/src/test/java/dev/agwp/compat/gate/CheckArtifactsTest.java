@@ -3,8 +3,8 @@ package dev.agwp.compat.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.xml.sax.InputSource;
 
 /** The artifacts and JUnit files of {@code run} checks. */
-@CiTier
+@Thorough
 @Timeout(400)
 @EnabledOnOs(OS.LINUX)
 final class CheckArtifactsTest {

@@ -2,8 +2,8 @@ package dev.agwp.compat.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code agwp init}, from the installed launcher. */
-@CiTier
+@Thorough
 @Timeout(300)
 final class InitTest {
   private static final String NEXT_STEP = "agwp gate --local --dirty";

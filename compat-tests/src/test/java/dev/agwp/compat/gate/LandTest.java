@@ -2,8 +2,8 @@ package dev.agwp.compat.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code agwp land}, proof in git notes, and the hooks, with a bare repository as the remote. */
-@CiTier
+@Thorough
 @Timeout(600)
 @EnabledOnOs(OS.LINUX)
 final class LandTest {

@@ -3,8 +3,8 @@ package dev.agwp.compat.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reuse by {@code inputs} in a repository with two packages. */
-@CiTier
+@Thorough
 @Timeout(400)
 @EnabledOnOs(OS.LINUX)
 final class ReuseTest {

@@ -3,8 +3,8 @@ package dev.agwp.compat.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A pass holds only for the tools that it ran with. */
-@CiTier
+@Thorough
 @Timeout(400)
 @EnabledOnOs(OS.LINUX)
 final class ToolchainReuseTest {
