@@ -108,7 +108,11 @@ final class WorkTreePaths {
   }
 
   private static boolean holdsNoSources(Path directory) {
-    return directory.endsWith(".git") || directory.endsWith("node_modules") || isPythonEnvironment(directory);
+    return directory.endsWith(".git") || directory.endsWith("node_modules") || isPythonEnvironment(directory) || isAgwpInstallation(directory);
+  }
+
+  private static boolean isAgwpInstallation(Path directory) {
+    return Files.exists(directory.resolve("lib/agwp.jar"));
   }
 
   private static boolean isPythonEnvironment(Path directory) {

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** In the values, @ stands for the directory that contains the work tree {@code my shop}. */
 final class WorkTreePathsTest {
   private static final String LAYOUT = """
-      mkdir -p 'my shop'/{src,.git,node_modules/.bin,.venv/bin} bin pipx venv/{bin,lib/python3.12/site-packages}
-      touch 'my shop'/{src/cli,.venv/pyvenv.cfg} venv/{pyvenv.cfg,bin/tool}
+      mkdir -p 'my shop'/{src,.git,node_modules/.bin,.venv/bin,agwp/{bin,lib}} bin pipx venv/{bin,lib/python3.12/site-packages}
+      touch 'my shop'/{src/cli,.venv/pyvenv.cfg,agwp/lib/agwp.jar} venv/{pyvenv.cfg,bin/tool}
       ln -s 'my shop' alias && ln -s '../my shop/src/cli' bin/cli && ln -s ../venv/bin/tool pipx/tool
       echo "MAPPING = {'shop': '$PWD/my shop/src'}" > venv/lib/python3.12/site-packages/__editable___shop_finder.py
       """;
@@ -36,6 +36,7 @@ final class WorkTreePathsTest {
       PYTHONPATH | src:. | ''
       PYTHONPATH | @/my shop/.git | ''
       PATH | @/my shop/.venv/bin:@/my shop/node_modules/.bin | ''
+      PATH | @/my shop/agwp/bin | ''
       OLDPWD | @/my shop/src | ''
       """)
   void finds_the_paths_that_lead_to_sources_in_the_work_tree(String variable, String value, String expected) throws IOException {
