@@ -30,7 +30,7 @@ public final class EnqueueConformanceTest extends DrivenWorker {
   }
 
   @Test
-  void an_idempotent_client_retries_lost_responses_and_creates_each_job_once() {
+  void a_client_retries_lost_responses_and_creates_each_job_once() {
     faults("POST /v1/jobs", Fault.DROP_ANSWER, Fault.PASS, Fault.ANSWER_503);
 
     JsonNode response = enqueueSum(proxy.uri(), "idempotent");
@@ -41,12 +41,24 @@ public final class EnqueueConformanceTest extends DrivenWorker {
   }
 
   @Test
-  @DisplayName("By default, an enqueue has no request ID and is not retried")
-  void by_default_an_enqueue_has_no_request_id_and_is_not_retried() {
+  @DisplayName("With `idempotent_enqueue` off, an enqueue has no request ID and is not retried")
+  void with_the_option_off_an_enqueue_has_no_request_id_and_is_not_retried() {
     faults("POST /v1/jobs", Fault.DROP_ANSWER);
 
-    assertThat(enqueueSum(proxy.uri(), null).get("event").asText()).isEqualTo("invalid");
+    assertThat(enqueueSum(proxy.uri(), "unidentified").get("event").asText()).isEqualTo("invalid");
     assertThat(jobs()).singleElement().extracting(Job::getRequestId).isNull();
+  }
+
+  @Test
+  @DisplayName("A lost response creates no second job, even if the job with that `unique_key` has finished")
+  void a_lost_response_creates_no_second_job_after_the_unique_key_is_free() {
+    faults("POST /v1/jobs", Fault.DROP_ANSWER);
+    proxy.beforeAnswers(request -> jobs().stream().filter(job -> job.getFinishedAt() == null).forEach(job -> client.cancelJob(job.getJobId())));
+
+    JsonNode response = callAt(proxy.uri(), "enqueueJob", "queue: QUEUE, unique_key: order-7");
+
+    assertThat(proxy.count("POST /v1/jobs")).isEqualTo(2);
+    assertThat(jobs()).extracting(Job::getJobId).containsExactly(response.at("/body/job_id").asText());
   }
 
   @Test

@@ -46,7 +46,7 @@ public final class PayloadsConformanceTest extends DrivenWorker {
   }
 
   @Test
-  void a_strict_payload_arrives_as_sent_or_is_rejected_when_enqueued() {
+  void a_payload_arrives_as_sent_or_is_rejected_when_enqueued() {
     serve();
 
     assertThat(cases).isNotEmpty().allSatisfy(each -> {
@@ -70,8 +70,8 @@ public final class PayloadsConformanceTest extends DrivenWorker {
   }
 
   @Test
-  @DisplayName("Without `strict`, a payload that would change is enqueued, and each job type warns once")
-  void without_the_strict_option_a_changed_payload_is_enqueued_and_each_job_type_warns_once() {
+  @DisplayName("With `strict` off, a payload that would change is enqueued, and each job type warns once")
+  void with_strict_off_a_changed_payload_is_enqueued_and_each_job_type_warns_once() {
     List<JsonNode> changed = cases.stream().filter(each -> names(each.path("rejected_by"))).toList();
     String warning = "the payload for queue " + queue + " would not arrive as sent";
     cases.stream().filter(each -> !changed.contains(each)).forEach(each -> enqueueSample(each, false));

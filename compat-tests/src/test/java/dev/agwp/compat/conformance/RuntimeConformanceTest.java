@@ -49,6 +49,18 @@ public final class RuntimeConformanceTest extends DrivenWorker {
   }
 
   @Test
+  @DisplayName("A worker in the background logs an error when the server rejects its token")
+  void a_worker_logs_why_it_stopped() {
+    proxy.faults(request -> Fault.ANSWER_401);
+
+    start(startAt(proxy.uri(), 60).put("label", queue));
+
+    assertThat(driver.await("ended").has("error")).isTrue();
+    await().atMost(WITHIN).untilAsserted(
+        () -> assertThat(driver.errorLinesWith("worker " + queue + " stopped: ")).singleElement().asString().containsPattern("unauthenticated|401"));
+  }
+
+  @Test
   @DisplayName("Heartbeats, completions and failure reports carry the claim's fencing token")
   void every_call_carries_the_token_of_its_claim() {
     String jobId = enqueue();

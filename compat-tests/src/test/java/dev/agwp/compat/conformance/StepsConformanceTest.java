@@ -1,6 +1,7 @@
 package dev.agwp.compat.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,16 +12,22 @@ import dev.agwp.compat.Driver;
 import dev.agwp.sdk.Queries.ListJobsQuery;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
+import dev.agwp.sdk.model.Step;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.JobLogs;
 import dev.agwp.testing.CiTier;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -181,6 +188,132 @@ public final class StepsConformanceTest extends DrivenWorker {
 
     assertThat(stepped("export", true).get("value")).isEqualTo(IntNode.valueOf(1));
     assertKeptToItsEnd(jobId);
+  }
+
+  @Test
+  void children_are_returned_in_the_order_of_the_replayed_call() {
+    String jobId = running();
+    List<String> ids = finishChildren(jobId, "payload: {sku: tea, count: 1}", "payload: {sku: mug, count: 9007199254740991}", "name: gift",
+        "type: wrap", "payload: {sku: tea, count: 1}");
+
+    children(jobId, "parts", "type: wrap, payload: {}", "payload: {count: 1.0, sku: tea}", "name: gift", "payload: {count: 1, sku: tea}",
+        "payload: {count: 9007199254740991, sku: mug}");
+
+    assertThat(driver.await("collected").get("children").findValuesAsText("job_id"))
+        .containsExactly(ids.get(3), ids.get(0), ids.get(2), ids.get(4), ids.get(1));
+  }
+
+  @Test
+  void a_job_is_dead_if_it_requests_other_children_than_the_stored_ones() {
+    String jobId = running();
+    List<String> ids = finishChildren(jobId, "payload: {sku: tea}", "payload: {sku: secret, gift: 1}");
+
+    children(jobId, "parts", "payload: {sku: secret, gift: true}", "payload: {sku: tea}");
+
+    stepError("parts");
+    assertThat(deadDespitePassing(jobId, "children_mismatch")).contains("parts", "jobs[0]", ids.get(1)).doesNotContain(ids.get(0), "secret");
+  }
+
+  @Test
+  void a_job_is_dead_if_it_requests_fewer_children_than_the_stored_ones() {
+    String jobId = running();
+    List<String> ids = finishChildren(jobId, "payload: {sku: tea}", "payload: {sku: tea}");
+
+    children(jobId, "parts", "payload: {sku: tea}");
+
+    stepError("parts");
+    assertThat(deadDespitePassing(jobId, "children_mismatch")).contains(ids.get(1));
+  }
+
+  @Test
+  @DisplayName("A step's value that JSON cannot represent makes the job dead, and no later step runs")
+  void a_value_that_json_cannot_represent_makes_the_job_dead() {
+    String jobId = running();
+
+    driver.send(Driver.order("step").put("job_id", jobId).put("name", "charge").put("nan", true).put("value", 0));
+    stepError("charge");
+    step(jobId, "ship", IntNode.valueOf(1));
+
+    stepError("ship");
+    assertThat(deadDespitePassing(jobId, "invalid_step")).contains("charge");
+    assertThat(proxy.count(SAVE)).isZero();
+  }
+
+  @Test
+  @DisplayName("A step's value over the server's limit makes the job dead")
+  void a_value_over_the_limit_makes_the_job_dead() {
+    String jobId = running();
+
+    step(jobId, "charge", TextNode.valueOf("x".repeat(70_000)));
+
+    stepError("charge");
+    assertThat(deadDespitePassing(jobId, "invalid_step")).contains("charge").doesNotContain("xxxx");
+  }
+
+  @Test
+  void a_stored_value_that_no_longer_fits_its_type_makes_the_job_dead() {
+    String jobId = running();
+    step(jobId, "fits", message("quotient: 3, remainder: 1"));
+    step(jobId, "renamed", message("quotient: 3, rest: 4242"));
+    stepped("renamed", true);
+    finish(jobId, "retry");
+    claimed(jobId, 2);
+
+    for (String name : List.of("fits", "renamed")) {
+      driver.send(Driver.order("step").put("job_id", jobId).put("name", name).put("typed", true).set("value", message("quotient: 0, remainder: 0")));
+    }
+
+    assertThat(stepped("fits", false).get("value")).isEqualTo(message("quotient: 3, remainder: 1"));
+    stepError("renamed");
+    assertThat(deadDespitePassing(jobId, "invalid_step")).contains("renamed", "remainder").doesNotContain("4242");
+  }
+
+  @Test
+  @DisplayName("`children` waits for a running step before it releases the claim")
+  void children_wait_for_a_running_step(@TempDir Path directory) throws IOException {
+    String jobId = running();
+    Path finish = directory.resolve("finish");
+    ObjectNode order = Driver.order("step_beside_children").put("job_id", jobId).put("name", "charge").put("until", finish.toString());
+    order.putArray("jobs").add(child("payload: {}"));
+
+    driver.send(order);
+    driver.await("step_started");
+    await().during(Duration.ofMillis(500)).atMost(WITHIN).until(() -> proxy.count(SAVE) == 0);
+    Files.createFile(finish);
+
+    assertWaitsWithoutReport(jobId);
+    assertThat(client.listJobSteps(jobId).getSteps()).extracting(Step::getName).containsExactlyInAnyOrder("charge", "parts");
+  }
+
+  /** Has the job enqueue these children, and cancels them. Returns their IDs in request order, once the job runs again. */
+  private List<String> finishChildren(String jobId, String... jobs) {
+    children(jobId, "parts", jobs);
+    driver.await("released");
+    List<String> ids = client.listJobSteps(jobId).getSteps().get(0).getChildren();
+    ids.forEach(client::cancelJob);
+    claimed(jobId, 2);
+    return ids;
+  }
+
+  /** Lets the handler pass, although it has caught a fatal error. Returns the message of the dead job. */
+  private String deadDespitePassing(String jobId, String reason) {
+    long attempts = client.getJob(jobId).getAttempts();
+    finish(jobId, "passed");
+    Job job = client.awaitJob(jobId, WITHIN);
+    assertThat(job.getState()).isEqualTo("dead");
+    assertThat(job.getAttempts()).isEqualTo(attempts);
+    assertThat(job.getLastError().getReason()).isEqualTo(reason);
+    return job.getLastError().getMessage();
+  }
+
+  private void children(String jobId, String name, String... jobs) {
+    ObjectNode order = Driver.order("children").put("job_id", jobId).put("name", name).put("swallow", false);
+    order.putArray("jobs").addAll(Stream.of(jobs).map(this::child).toList());
+    driver.send(order);
+  }
+
+  private ObjectNode child(String fields) {
+    return message(fields).put("queue", childQueue());
   }
 
   /** Starts a job whose lease is too long for a heartbeat to interfere. */

@@ -148,7 +148,7 @@ public final class TypedJobsConformanceTest extends DrivenWorker {
 
     assertThat(failures).extracting(id -> describe(finished(id), "/outcome", "/summary")).containsOnly("succeeded 1 failed found 2 problems");
     assertThat(describe(finished(invalid), "/last_error/reason")).isEqualTo("dead 1 invalid_payload");
-    assertThat(job(invalid).at("/last_error/message").asText()).containsPattern("\\bb\\b|two");
+    assertThat(job(invalid).at("/last_error/message").asText()).containsPattern("\\bb\\b").doesNotContain("two");
     assertThat(describe(finished(error), "/last_error/reason", "/last_error/message")).startsWith("dead 2 handler_failed").contains("disk full");
   }
 

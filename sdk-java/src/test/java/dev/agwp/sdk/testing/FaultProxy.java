@@ -26,7 +26,7 @@ public final class FaultProxy implements AutoCloseable {
   /** What becomes of a request. */
   public enum Fault {
     PASS, DROP_REQUEST, DROP_ANSWER, ANSWER_503, ANSWER_429, ANSWER_405, ANSWER_400, UNSENT_503, PAGE_404, PAGE_408, STALLED_BODY, TWO_LENGTHS,
-    JSON_404, TEXT_404, JSON_200, PAGE_502, PAGE_504, SLOW_BODY, ANSWER_413
+    JSON_404, TEXT_404, JSON_200, PAGE_502, PAGE_504, SLOW_BODY, ANSWER_413, ANSWER_401
   }
 
   /**
@@ -37,7 +37,8 @@ public final class FaultProxy implements AutoCloseable {
 
   private static final String UNAVAILABLE = "503 Service Unavailable";
   private static final Map<Fault, String> UNSENT = Map.of(Fault.ANSWER_429, "429 Too Many Requests", Fault.ANSWER_405, "405 Method Not Allowed",
-      Fault.ANSWER_400, "400 Bad Request", Fault.ANSWER_413, "413 Content Too Large", Fault.UNSENT_503, UNAVAILABLE);
+      Fault.ANSWER_400, "400 Bad Request", Fault.ANSWER_413, "413 Content Too Large", Fault.UNSENT_503, UNAVAILABLE, Fault.ANSWER_401,
+      "401 Unauthorized");
   /** The connection stays open after them. */
   private static final Map<Fault, String> OUT_OF_ORDER = Map.of(
       Fault.PAGE_404, "HTTP/1.1 404 Not Found\r\nContent-Type: text/html\r\nContent-Length: 11\r\nConnection: close\r\n\r\n<p>No route",
@@ -52,7 +53,8 @@ public final class FaultProxy implements AutoCloseable {
       Fault.STALLED_BODY, "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n{",
       Fault.TWO_LENGTHS, "HTTP/1.1 200 OK\r\nContent-Length: 2, 3\r\nConnection: close\r\n\r\n{");
   private static final Map<String, String> CODES =
-      Map.of("400", "invalid_argument", "405", "method_not_allowed", "413", "payload_too_large", "429", "resource_exhausted", "503", "unavailable");
+      Map.of("400", "invalid_argument", "405", "method_not_allowed", "413", "payload_too_large", "429", "resource_exhausted", "503", "unavailable",
+          "401", "unauthenticated");
   private static final Pattern CONTENT_LENGTH = Pattern.compile("(?i)\r\ncontent-length: *(\\d+)");
 
   private final URI server;

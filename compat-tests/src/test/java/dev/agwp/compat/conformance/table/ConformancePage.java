@@ -14,6 +14,7 @@ import dev.agwp.compat.conformance.RuntimeConformanceTest;
 import dev.agwp.compat.conformance.SharedCallsConformanceTest;
 import dev.agwp.compat.conformance.StepsConformanceTest;
 import dev.agwp.compat.conformance.TypedJobsConformanceTest;
+import dev.agwp.compat.conformance.ValuesConformanceTest;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,6 +50,7 @@ final class ConformancePage {
       Map.entry("Typed jobs, middleware, signals and attestations", TypedJobsConformanceTest.class),
       Map.entry("Asynchronous completion and prefetch", PipelineConformanceTest.class),
       Map.entry("Payload round trips", PayloadsConformanceTest.class),
+      Map.entry("Values and results", ValuesConformanceTest.class),
       Map.entry("Failures, warnings and shutdown", FailuresConformanceTest.class),
       Map.entry("Request IDs, outbox rows and sequences", EnqueueConformanceTest.class),
       Map.entry("Steps and children", StepsConformanceTest.class));
