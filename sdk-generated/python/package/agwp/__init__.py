@@ -15,10 +15,12 @@ if TYPE_CHECKING:
     from agwp._async_pages import AsyncPages as AsyncPages
     from agwp._client import Client as Client
     from agwp._errors import (
+        AbandonedHandlerError as AbandonedHandlerError,
         AccessRefused as AccessRefused,
         AgwpError as AgwpError,
         FieldError as FieldError,
         IgnoredFieldsError as IgnoredFieldsError,
+        InvalidStepError as InvalidStepError,
         LostClaim as LostClaim,
         NoAnswer as NoAnswer,
         UnfencedServer as UnfencedServer,
@@ -57,6 +59,7 @@ __version__: str = "2.0.0.dev0"
 
 # What is not here is a message. A name is imported when it is first used: a program that reports an error need not wait for a worker.
 _HOMES = {
+    "AbandonedHandlerError": "_errors",
     "AccessRefused": "_errors",
     "AgwpError": "_errors",
     "AsyncClient": "_async_client",
@@ -74,6 +77,7 @@ _HOMES = {
     "Handler": "_router",
     "IgnoredFieldsError": "_errors",
     "InvalidResult": "_typed_result",
+    "InvalidStepError": "_errors",
     "JobFailed": "_router",
     "JobNotFinished": "_typed_result",
     "JobNotPassed": "_typed_result",

@@ -53,8 +53,7 @@ def _main() -> int:
             run_worker(options, client, router.queues, router)
     except ValueError as error:
         worker.error(str(error))
-    except AgwpError as error:
-        logging.getLogger("agwp").error("the worker cannot claim jobs: %s", error)
+    except AgwpError:  # The worker has logged the error.
         return EXIT_REJECTED
     return 0
 

@@ -44,7 +44,7 @@ class AsyncClient(AsyncOperations):
         token: Optional[Token] = None,
         allow_insecure_token: bool = False,
         ca_file: Optional[Union[str, os.PathLike[str]]] = None,
-        idempotent_enqueue: bool = False,
+        idempotent_enqueue: bool = True,
         concurrency: int = 64,
     ) -> None:
         if not 1 <= concurrency <= _CONCURRENCY_MAX:

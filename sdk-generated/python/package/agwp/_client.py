@@ -56,7 +56,7 @@ class Client(Operations):
             False, and ``ValueError`` for such a server.
         ca_file: a PEM file with the certificates of the authorities to trust for https, and no others. Defaults to those of the system.
         idempotent_enqueue: give each enqueued job a random ``request_id``, unless the job has one, and therefore retry an enqueue after a lost
-            response. Defaults to False.
+            response. Defaults to True.
     """
 
     _passes_proxies_by = False
@@ -72,7 +72,7 @@ class Client(Operations):
         token: Optional[Token] = None,
         allow_insecure_token: bool = False,
         ca_file: Optional[Union[str, os.PathLike[str]]] = None,
-        idempotent_enqueue: bool = False,
+        idempotent_enqueue: bool = True,
     ) -> None:
         # A user and a password were never sent, and errors would show them.
         server = re.sub(r"^([^/]*//)?[^/]*@", r"\1", server)

@@ -152,3 +152,19 @@ class UnfencedServer(RuntimeError):
 
     def __reduce__(self) -> Tuple[Any, ...]:
         return type(self), ()
+
+
+class AbandonedHandlerError(RuntimeError):
+    """The worker has left a handler running, as ``max_abandoned_handlers`` allows. The worker's log names each such job."""
+
+
+class InvalidStepError(ValueError):
+    """A step cannot be stored or replayed. The job becomes dead without a retry, even if the handler catches this error.
+
+    Attributes:
+        reason: the job's ``last_error.reason``: ``children_mismatch`` if the children differ from the stored ones, and otherwise ``invalid_step``.
+    """
+
+    def __init__(self, message: str, reason: str = "invalid_step") -> None:
+        super().__init__(message)
+        self.reason = reason

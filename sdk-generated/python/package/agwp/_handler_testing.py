@@ -105,7 +105,7 @@ def run_handler(handler: Handler, job: ClaimedJob, *, strict: bool = False) -> H
     except WaitingForChildren:
         run = HandlerRun(Outcome.postpone(0), _log_of(job))
     except Exception as error:  # noqa: BLE001 - A worker catches every error too.
-        run = HandlerRun(outcome_of_error(error), _log_of(job), error)
+        run = HandlerRun(outcome_of_error(error, claim_of(job)), _log_of(job), error)
     return _checked(run, job, strict)
 
 
@@ -116,7 +116,7 @@ async def run_async_handler(handler: AsyncHandler, job: ClaimedJob, *, strict: b
     except WaitingForChildren:
         run = HandlerRun(Outcome.postpone(0), _log_of(job))
     except Exception as error:  # noqa: BLE001 - A worker catches every error too.
-        run = HandlerRun(outcome_of_error(error), _log_of(job), error)
+        run = HandlerRun(outcome_of_error(error, claim_of(job)), _log_of(job), error)
     return _checked(run, job, strict)
 
 

@@ -11,6 +11,7 @@ from agwp._codec import Codec
 from agwp._exact_json import ReceivedObject
 from agwp._generated.messages import DependencyFailure, EnqueueJobRequest, Job, SequenceMode
 from agwp._message import json_of, literals_of, to_send
+from agwp._server_limits import require_enqueueable
 from agwp._typed_result import result_of
 
 P = TypeVar("P")
@@ -108,9 +109,12 @@ class JobType(Generic[P]):
     def outbox_json(self, payload: P, **overrides: Unpack[JobOptions]) -> str:
         """Returns the JSON for the ``request`` column of an outbox row, which ``agwp-server relay`` enqueues after your transaction commits.
 
-        The arguments and errors are those of :meth:`request`.
+        The arguments and errors are those of :meth:`request`. It also raises ``ValueError`` for what the server would reject, such as U+0000 or a
+        payload over 256 KiB, so that your transaction rolls back.
         """
-        return json_of(to_send(self.request(payload, **overrides)))
+        request = self.request(payload, **overrides)
+        require_enqueueable(request)
+        return json_of(to_send(request))
 
     def decode(self, payload: object) -> P:
         """Converts a job's JSON payload to the payload type. Raises ``pydantic.ValidationError``, a ``ValueError``, if it does not match.

@@ -31,6 +31,9 @@ class Message(BaseModel):
     # The field that names a call, so that its repeat is known as one: made where the caller gives none.
     _made_by_client: ClassVar[Optional[str]] = None
 
+    def __repr_args__(self) -> Iterator[Tuple[Optional[str], Any]]:
+        return ((name, "***" if name == "secret" and value else value) for name, value in super().__repr_args__())
+
     @classmethod
     def from_dict(cls, obj: Dict[str, Any]) -> Self:
         """Reads the fields as the contract names them. Raises ``ValueError`` when they are not this message."""

@@ -4,17 +4,20 @@ from __future__ import annotations
 
 import contextlib
 import json
-from typing import Any, Dict, Optional, Union, cast
-
-from pydantic_core import PydanticSerializationError
+from typing import Any, Callable, Dict, Optional, Union, cast
 
 from agwp._generated.messages import Attestation, CompleteJobRequest, FailJobRequest, JobOutcome, ReleaseJobRequest
+from agwp._masking import mask_secrets
 from agwp._message import encode_scalar, encode_typed
 
 TEXT_CHARS_MAX = 4096
 
 # The worker puts its own label in when it reports.
 _ANY_LABEL = "-"
+
+
+class UnstorableResult(TypeError, ValueError):
+    """A result has no JSON form, or would not arrive as its declared type."""
 
 
 def cut(text: str) -> str:
@@ -156,25 +159,28 @@ class Outcome:
 
 def encode_result(value: object) -> Optional[dict[str, Any]]:
     """Returns the stored form of a typed result: an object as it is, None for null, and another value as ``{"value": ...}``."""
-    encoded = encode_typed(value)
+    return wrap_result(encode_typed(value))
+
+
+def wrap_result(encoded: object) -> Optional[dict[str, Any]]:
     if encoded is None:
         return None
     return cast("dict[str, Any]", encoded) if isinstance(encoded, dict) else {"value": encoded}
 
 
 def _stored_form(result: object) -> Optional[dict[str, Any]]:
-    """Keeps a dict that is already JSON unchanged. Raises ``TypeError`` for a value that has no JSON form, and ``ValueError`` for NaN."""
+    """Keeps a dict that is already JSON unchanged. Raises :class:`UnstorableResult` for a value that has no JSON form."""
     if result is None:
         return None
-    if _has_string_keys(result):
-        with contextlib.suppress(TypeError):
-            json.dumps(result, allow_nan=False, default=encode_scalar)
-            return cast("dict[str, Any]", result)
     try:
+        if _has_string_keys(result):
+            with contextlib.suppress(TypeError):
+                json.dumps(result, allow_nan=False, default=encode_scalar)
+                return cast("dict[str, Any]", result)
         stored = encode_result(result)
-    except PydanticSerializationError as error:
-        raise TypeError(f"the result is not JSON serializable: {error}") from error
-    json.dumps(stored, allow_nan=False)
+        json.dumps(stored, allow_nan=False)
+    except (TypeError, ValueError, RecursionError) as error:
+        raise UnstorableResult(f"the result is not JSON serializable: {mask_secrets(str(error))}") from None
     return stored
 
 
@@ -209,10 +215,21 @@ def _copy_json(value: object) -> object:
     return value
 
 
-def in_place_of(outcome: Outcome, refusal: Exception) -> Outcome:
-    """What is reported when the server has refused an outcome. A job that was to end dead is not tried again for that."""
+def invalid_result(message: str) -> Outcome:
+    return Outcome.dead("invalid_result", cut(message))
+
+
+def masked(outcome: Outcome, mask: Callable[[str], str]) -> Outcome:
+    """Returns the outcome without secrets in the message of a failed attempt."""
     request = request_of(outcome)
-    make = Outcome.dead if isinstance(request, FailJobRequest) and request.terminal else Outcome.retry
+    if not isinstance(request, FailJobRequest) or request.message is None:
+        return outcome
+    return Outcome(None, request.model_copy(update={"message": mask(request.message)[:TEXT_CHARS_MAX]}))
+
+
+def in_place_of(outcome: Outcome, refusal: Exception) -> Outcome:
+    """What is reported when the server has refused an outcome. Only a retry stays one: after a completion, the work is done."""
+    make = Outcome.retry if is_retry(outcome) else Outcome.dead
     return make("outcome_refused", cut(f"the outcome was refused: {refusal}"))
 
 

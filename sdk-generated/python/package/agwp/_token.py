@@ -24,6 +24,8 @@ class Bearer:
         if isinstance(token, str) and not _is_token(token):
             raise ValueError(_RULE)
         self._token = token
+        # The token of the latest request, which a worker masks in errors.
+        self.current: Optional[str] = token if isinstance(token, str) else None
 
     def headers(self) -> Dict[str, str]:
         if self._token is None:
@@ -38,6 +40,7 @@ class Bearer:
             token = token.strip()  # That of a file ends with its line.
         if not _is_token(token):
             raise NoToken(f"the source of the token gave none: {_RULE}")
+        self.current = str(token)
         return {"Authorization": f"Bearer {token}"}
 
 

@@ -98,6 +98,10 @@ class Transport:
     def alarms(self) -> Alarms:
         return self._own().alarms
 
+    @property
+    def token(self) -> Optional[str]:
+        return self._bearer.current
+
     def close(self) -> None:
         self._closed.set()
         self._own().connections.clear()

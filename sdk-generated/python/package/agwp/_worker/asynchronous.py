@@ -17,7 +17,7 @@ from agwp._outcome import Outcome
 from agwp._worker.claim import ClaimedJob, claim_of
 from agwp._worker.last_words import TELL_WITHIN_SECONDS
 from agwp._worker.signals import on_shutdown_signal
-from agwp._worker.threaded import HandBack, Worker, WorkerListener, end_grace, tell_unanswered
+from agwp._worker.threaded import HandBack, Worker, WorkerListener, end_grace, log_left_running, require_none_abandoned, tell_unanswered
 
 _HAND_BACK_SECONDS = 5.0
 _LOOP_LOOK_SECONDS = 0.5
@@ -87,6 +87,7 @@ class AsyncWorker:
         with on_shutdown_signal(self.stop):
             async with self:
                 await self.run()
+        require_none_abandoned(self._worker)
 
     def stop(self) -> None:
         """Claims no more, so that :meth:`run` returns. Does not wait: a signal handler may call it."""
@@ -110,6 +111,7 @@ class AsyncWorker:
             end_grace(self._worker)
             # The program may end next.
             await _despite_cancels(closed, _HAND_BACK_SECONDS)
+            log_left_running(self._worker)
             with contextlib.suppress(RuntimeError):  # The system gives no thread.
                 await _despite_cancels(on_a_thread(lambda: tell_unanswered(self._worker)), TELL_WITHIN_SECONDS)
             raise

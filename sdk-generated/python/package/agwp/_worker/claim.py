@@ -13,6 +13,7 @@ from agwp._client import Client, transport_of
 from agwp._connection import Alarm
 from agwp._errors import AgwpError, LostClaim, retry_after
 from agwp._generated.messages import EnqueueJobRequest, HeartbeatJobRequest, Job
+from agwp._masking import mask_secrets
 from agwp._outcome import TEXT_CHARS_MAX
 from agwp._worker.cancellation import Cancellation
 from agwp._worker.heartbeats import Heartbeats
@@ -52,8 +53,8 @@ class Claim:
         # Whether the server has released the claim, so that the job waits for its children.
         self.is_released: bool = False
         self.stopped: Cancellation = Cancellation()
-        # Whether a router has passed the job to the handler of a strict job type.
-        self.is_type_strict: bool = False
+        # False if a router has passed the job to the handler of a job type that is not strict.
+        self.is_type_strict: bool = True
         # When the next heartbeat is to be sent.
         self.due: float = 0.0
         self.client: Client = client
@@ -91,6 +92,11 @@ class Claim:
     @property
     def is_held(self) -> bool:
         return self._state is _State.HELD
+
+    def mask(self, text: str) -> str:
+        """Masks the secrets in an error's message or traceback."""
+        # The claim of a test job has no client.
+        return mask_secrets(text, transport_of(self.client).token if self.client else None)
 
     def check_lease(self) -> None:
         """Loses the claim if its lease has expired by this machine's clock."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 import threading
 from typing import Callable
 
@@ -10,8 +11,10 @@ from agwp._throttle import ThrottledWarning
 from agwp._worker.claim import Claim
 from agwp._worker.threads import Threads
 
+_log = logging.getLogger("agwp")
 _CHECK_INTERVAL_SECONDS = 5.0
 _STILL_RUNNING = "job %s: the handler is still running after its cancellation (%s)"
+_ABANDONED = f"{_STILL_RUNNING}, so it was abandoned and its slot is free"
 
 
 class Run:
@@ -39,7 +42,7 @@ class HandlerRunner:
         self._may_abandon = max_abandoned > 0
         self._abandonable = threading.Semaphore(max_abandoned)
         self._occupies_slot = ThrottledWarning(f"{_STILL_RUNNING} and occupies a slot; set or raise max_abandoned_handlers to free it")
-        self._abandoned = ThrottledWarning(f"{_STILL_RUNNING}, so it was abandoned and its slot is free")
+        self.has_abandoned = False
 
     def run(self, claim: Claim) -> Run:
         """Returns the run when it has ended."""
@@ -54,6 +57,9 @@ class HandlerRunner:
             run.ended.wait()
         else:
             self._call(claim, run)
+        if run.abandoned:
+            self.has_abandoned = True
+            _log.error(_ABANDONED, claim.job.job_id, claim.why_lost)
         return run
 
     def _call(self, claim: Claim, run: Run) -> None:
@@ -67,7 +73,5 @@ class HandlerRunner:
         while not run.ended.wait(_CHECK_INTERVAL_SECONDS):
             if not self._abandonable.acquire(blocking=False):
                 self._occupies_slot.log(claim.job.job_id, claim.why_lost)
-            elif run.end(abandoned=True):
-                self._abandoned.log(claim.job.job_id, claim.why_lost)
-            else:
+            elif not run.end(abandoned=True):
                 self._abandonable.release()

@@ -9,7 +9,6 @@ import random
 import re
 import threading
 import time
-import traceback
 import uuid
 from contextvars import Context, ContextVar, copy_context
 from importlib import import_module
@@ -18,16 +17,18 @@ from typing import Any, Callable, Dict, List, NoReturn, Optional, Sequence, Set,
 
 from agwp._client import BreakableCalls, Client, lenient
 from agwp._connection import Breaker
-from agwp._errors import AgwpError, UnfencedServer, is_page_of_proxy, may_pass, retry_after
+from agwp._errors import AbandonedHandlerError, AgwpError, UnfencedServer, is_page_of_proxy, may_pass, retry_after
 from agwp._generated.messages import ClaimJobRequest, ClaimNext, Job, ReleaseJobRequest
-from agwp._outcome import Outcome, cut, is_retry, request_of, snapshot
+from agwp._masking import log_failure, traceback_of
+from agwp._outcome import Outcome, UnstorableResult, cut, invalid_result, is_retry, masked, request_of, snapshot
+from agwp._server_limits import storable
 from agwp._throttle import UNREACHABLE, ThrottledWarning
 from agwp._worker.claim import Claim, ClaimedJob
 from agwp._worker.heartbeats import Heartbeats
 from agwp._worker.last_words import tell_apart
 from agwp._worker.report_queue import ReportQueue
 from agwp._worker.reports import Report, Reports, Result
-from agwp._worker.runner import HandlerRunner
+from agwp._worker.runner import HandlerRunner, Run
 from agwp._worker.signals import on_shutdown_signal
 from agwp._worker.slots import Slots
 from agwp._worker.threads import Threads
@@ -49,6 +50,7 @@ _PENDING_REPORTS_MAX = 1_000
 _UNAVAILABLE_PAUSE_SECONDS_MAX = 5.0
 _RELEASE_WITHIN_SECONDS = 30.0
 _NO_THREAD_PAUSE_SECONDS = 1.0
+_QUIET_WAIT_SECONDS = 1.0
 # Waits without an end cannot be interrupted by a signal on every platform.
 _SIGNAL_SECONDS = 0.5
 _DISCARDED = "job %s: the outcome was discarded, because the handler may have stopped early for the shutdown; the job will run again"
@@ -110,7 +112,8 @@ class Worker:
         listener: who hears what the worker does. Defaults to nobody.
         log_stack_traces: whether a handler's exception is written to the job's log, with its traceback and causes. Defaults to True.
         max_abandoned_handlers: how many handlers may keep running without a slot. A handler is abandoned if it is still running 5 seconds
-            after its job timed out or its claim was lost. It keeps its thread, and :meth:`close` does not wait for it. 0..1000. Defaults to 0.
+            after its job timed out or its claim was lost. It keeps its thread, :meth:`close` does not wait for it, and :meth:`run` finally
+            raises :class:`AbandonedHandlerError`. 0..1000. Defaults to 0.
 
     Raises ``ValueError`` when an argument is out of its range.
     """
@@ -173,6 +176,8 @@ class Worker:
         self._runs_in: Optional[int] = None
         # The claims that count against the capacity: waiting, running, or blocked on a full report queue.
         self._running: Set[Claim] = set()
+        # The claims whose handlers have neither returned nor been abandoned.
+        self._handling: Set[Claim] = set()
         self._queued: Set[Claim] = set()
         self._unanswered: Dict[Claim, Outcome] = {}
         self._closing = False
@@ -185,7 +190,8 @@ class Worker:
         """Claims and works until :meth:`stop` or :meth:`close`; handlers that run then go on until :meth:`close`.
 
         Raises :class:`AgwpError` when the server refuses the claims themselves, as :class:`AccessRefused` when it refuses the token, and
-        :class:`UnfencedServer` when fencing is required and the server does not check it.
+        :class:`UnfencedServer` when fencing is required and the server does not check it. It logs these errors too. After :meth:`stop`, raises
+        :class:`AbandonedHandlerError` if the worker has ever abandoned a handler.
         """
         _import_what_jobs_need()
         with self._changed:
@@ -199,6 +205,7 @@ class Worker:
             self._claimer.join(_SIGNAL_SECONDS)
         if self._error is not None:
             raise self._error
+        require_none_abandoned(self)
 
     def run_until_signal(self) -> None:
         """Runs until SIGTERM, SIGINT or :meth:`stop`, then drains as :meth:`close` does and restores the previous signal handlers.
@@ -207,6 +214,7 @@ class Worker:
         """
         with on_shutdown_signal(self.stop), self:
             self.run()
+        require_none_abandoned(self)
 
     def stop(self) -> None:
         """Claims no more, so that :meth:`run` returns. Does not wait: a signal handler may call it."""
@@ -220,8 +228,8 @@ class Worker:
     def close(self) -> None:
         """Claims no more; waits for running handlers for the grace time, then tells them to stop and hands their claims back.
 
-        A handler that does not return within 30 seconds after that keeps its claim until the lease runs out: handing it back would let
-        another worker begin beside it. An outcome that still has no answer then is told to the listener as ``unknown``; this waits a second
+        It waits without a limit for handlers that keep running, and renews their leases. An outcome that is not acknowledged within
+        30 seconds after the last handler has returned is told to the listener as ``unknown``; this waits a second
         for the listener, and a hook of ``atexit`` until 10 have passed, which a close from such a hook or in a fork may not get.
         Called by a handler or a listener of this worker it does not wait, which would be for itself.
         In a process that was forked while it ran it does nothing, and neither does :meth:`stop`.
@@ -240,6 +248,7 @@ class Worker:
         finally:
             if not in_time:
                 end_grace(self)
+        self._await_handlers()
         give_up = time.monotonic() + _RELEASE_WITHIN_SECONDS
         with self._changed:
             self._changed.wait_for(self._is_drained, _RELEASE_WITHIN_SECONDS)
@@ -253,6 +262,21 @@ class Worker:
 
     def __exit__(self, kind: Optional[Type[BaseException]], error: Optional[BaseException], trace: Optional[TracebackType]) -> None:
         self.close()
+
+    def _await_handlers(self) -> None:
+        with self._changed:
+            if self._changed.wait_for(lambda: not self._handling, _QUIET_WAIT_SECONDS):
+                return
+        _log.warning("worker %s is waiting for handlers that are still running after the grace period: %s", self._label, self._jobs_in_handlers())
+        try:
+            with self._changed:
+                self._changed.wait_for(lambda: not self._handling)
+        finally:
+            log_left_running(self)
+
+    def _jobs_in_handlers(self) -> str:
+        with self._changed:
+            return ", ".join(f"job {claim.job.job_id}" for claim in self._handling)
 
     def _is_drained(self) -> bool:
         return not self._running and not self._queued
@@ -327,6 +351,8 @@ class Worker:
                         self._changed.wait_for(lambda: self._closing, next_at - time.monotonic())
         except BaseException as error:  # run() raises it on the caller's thread.
             self._error = error
+            details = f" ({error.code}, HTTP {error.status})" if isinstance(error, AgwpError) else ""
+            _log.error("worker %s stopped: %s%s", self._label, error, details)
             self._close_slots()
 
     def _add_to(self, slots: Slots, claims: List[Claim]) -> None:
@@ -445,8 +471,7 @@ class Worker:
             self._release(claim)
             return None
         self._tell("claimed", claim.job)
-        # One that a report was given may not have been among those that end_grace has told.
-        run = None if self._draining else self._runner.run(claim)
+        run = self._run_handler(claim)
         if run is not None and run.abandoned:
             # The handler is still running, so the job's concurrency key is not freed.
             self._tell("lost", claim.job, claim.why_lost)
@@ -463,6 +488,20 @@ class Worker:
         else:
             return self._report(claim, outcome)
         return None
+
+    def _run_handler(self, claim: Claim) -> Optional[Run]:
+        with self._changed:
+            # One that a report was given may not have been among those that end_grace has told.
+            if self._draining:
+                return None
+            self._handling.add(claim)
+        try:
+            return self._runner.run(claim)
+        finally:
+            with self._changed:
+                self._handling.remove(claim)
+                if self._closing:
+                    self._changed.notify_all()
 
     def _report(self, claim: Claim, outcome: Outcome) -> Optional[Claim]:
         with self._changed:
@@ -520,24 +559,26 @@ class Worker:
     def _outcome(self, claim: Claim) -> Optional[Outcome]:
         """None when the claim is to be handed back."""
         process = os.getpid()
+        job = ClaimedJob(claim)
         try:
             # The next job may have this thread, and is not to find the variables of this one.
-            returned = copy_context().run(self._handler, ClaimedJob(claim))
+            returned = copy_context().run(self._handler, job)
             if os.getpid() != process:
                 _end_child(SystemExit())
-            return as_outcome(returned)
+            outcome = as_outcome(returned)
         except HandBack:
             return None
         except BaseException as raised:  # The worker's boundary: it ends the attempt, never this thread, and never in silence.
             if os.getpid() != process:
                 _end_child(raised)
             if claim.stopped.requested:
-                _log.debug("job %s: the handler stopped with %r", claim.job.job_id, raised)
+                _log.debug("job %s: the handler stopped with %s", claim.job.job_id, type(raised).__name__)
             else:
-                _log.warning("job %s: the handler failed", claim.job.job_id, exc_info=True)
+                log_failure(f"job {claim.job.job_id}: the handler failed", raised, claim.mask)
                 if self._log_stack_traces:
-                    ClaimedJob(claim).log.write(f"\nThe handler failed:\n{traceback.format_exc()}")
-            return outcome_of_error(raised)
+                    job.log.write(f"\nThe handler failed:\n{claim.mask(traceback_of(raised))}")
+            outcome = outcome_of_error(raised, claim)
+        return storable(masked(outcome, claim.mask))
 
     def _end_unreported(self, claim: Claim) -> None:
         if claim.is_released:
@@ -581,6 +622,17 @@ def end_grace(worker: Worker) -> None:
         claim.stop_handler()
 
 
+def require_none_abandoned(worker: Worker) -> None:
+    if worker._runner.has_abandoned:  # pyright: ignore[reportPrivateUsage]
+        raise AbandonedHandlerError("the worker abandoned a handler that kept running after its cancellation")
+
+
+def log_left_running(worker: Worker) -> None:
+    """Names the jobs whose handlers an interrupted close leaves running, if any."""
+    if jobs := worker._jobs_in_handlers():  # pyright: ignore[reportPrivateUsage]
+        _log.error("the shutdown was interrupted, so handlers that are still running were abandoned: %s", jobs)
+
+
 def stop_when_empty(worker: Worker) -> None:
     """Makes :meth:`Worker.run` return when the worker is idle and no job becomes claimable within a second."""
     worker._stops_when_empty = True  # pyright: ignore[reportPrivateUsage]
@@ -612,8 +664,11 @@ def is_async(function: object) -> bool:
     return inspect.iscoroutinefunction(function) or inspect.iscoroutinefunction(getattr(type(function), "__call__", None))
 
 
-def outcome_of_error(raised: BaseException) -> Outcome:
-    return Outcome.retry("handler_failed", cut(f"{type(raised).__name__}: {_words_of(raised)}"))
+def outcome_of_error(raised: BaseException, claim: Claim) -> Outcome:
+    message = claim.mask(_words_of(raised))
+    if isinstance(raised, UnstorableResult):
+        return invalid_result(message)
+    return Outcome.retry("handler_failed", cut(f"{type(raised).__name__}: {message}"))
 
 
 def as_outcome(returned: object) -> Outcome:
