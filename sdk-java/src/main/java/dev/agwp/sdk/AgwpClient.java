@@ -54,7 +54,7 @@ public class AgwpClient extends Operations implements AutoCloseable {
     private int triesMax = TRIES_MAX_DEFAULT;
     private @Nullable Supplier<String> token;
     private boolean insecureToken;
-    private ObjectMapper json = ReceivedObject.JSON;
+    private ObjectMapper json = ExactDecimals.JSON;
     private @Nullable SSLContext sslContext;
 
     private Builder(URI server) {
@@ -112,12 +112,17 @@ public class AgwpClient extends Operations implements AutoCloseable {
       return sslContext(Trust.in(pem));
     }
 
-    /**
-     * A number of a payload or result that a {@code Double} would round, as 12345678901234567.89, is then read as a {@code BigDecimal}. By default
-     * each with a fraction or an exponent is a {@code Double}.
-     */
+    /** Same as {@code exactDecimals(true)}, which is the default. */
     public Builder exactDecimals() {
-      json = ExactDecimals.JSON;
+      return exactDecimals(true);
+    }
+
+    /**
+     * Whether a number of an untyped payload or result that a {@code Double} would round, such as 12345678901234567.89, is read as a
+     * {@code BigDecimal}. Defaults to true. Every other number with a fraction or an exponent is a {@code Double}.
+     */
+    public Builder exactDecimals(boolean enabled) {
+      json = enabled ? ExactDecimals.JSON : ReceivedObject.JSON;
       return this;
     }
 
@@ -155,12 +160,17 @@ public class AgwpClient extends Operations implements AutoCloseable {
     return new AgwpClient(transport.withTriesMax(ClientOptions.tries(tries)));
   }
 
-  /**
-   * Returns a client that gives each enqueued job a random {@code request_id}, unless the job has one, and therefore retries an enqueue after a lost
-   * response. The two clients share their connections.
-   */
+  /** Same as {@code withIdempotentEnqueue(true)}, which is the default. */
   public AgwpClient withIdempotentEnqueue() {
-    return new AgwpClient(transport.withIdempotentEnqueue());
+    return withIdempotentEnqueue(true);
+  }
+
+  /**
+   * Returns a client that does or does not give each enqueued job a random {@code request_id}, unless the job has one. By default a client does, and
+   * therefore retries an enqueue after a lost response. The two clients share their connections.
+   */
+  public AgwpClient withIdempotentEnqueue(boolean enabled) {
+    return new AgwpClient(transport.withIdempotentEnqueue(enabled));
   }
 
   /** The operations as futures. Each call that runs takes a daemon thread, of which there are as many as needed. */

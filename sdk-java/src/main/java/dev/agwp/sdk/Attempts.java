@@ -30,7 +30,7 @@ final class Attempts {
     runner = new HandlerRunner(claim -> {
       isOfAHandler.set(true);
       listener.claimed(claim.job());
-      return guarded.outcome(new ClaimedJob(claim.job(), claim));
+      return ServerLimits.withStorableResult(guarded.outcome(new ClaimedJob(claim.job(), claim)));
     }, options.maxAbandonedHandlers());
     this.listener = listener;
     this.claims = claims;
@@ -98,6 +98,10 @@ final class Attempts {
     claims.release(claim);
   }
 
+  HandlerRunner runner() {
+    return runner;
+  }
+
   boolean isOnTheThreadOfAHandler() {
     return isOfAHandler.get();
   }
@@ -105,6 +109,10 @@ final class Attempts {
   /** From now on a claim is handed back unless its handler finishes undisturbed. Answers whether that is new. */
   boolean beginDraining() {
     return draining.compareAndSet(false, true);
+  }
+
+  boolean isDraining() {
+    return draining.get();
   }
 
   /** Tells the listener of the reports that have no answer yet, since the program may end before they have. */

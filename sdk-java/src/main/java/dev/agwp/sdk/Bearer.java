@@ -15,6 +15,8 @@ final class Bearer {
   private static final Pattern LOOPBACK = Pattern.compile("localhost|127\\.[0-9.]+|\\[?(?:::1|0:0:0:0:0:0:0:1)]?");
 
   private final Supplier<String> source;
+  /** Null until a request has been authorized. */
+  private volatile String lastSent;
 
   /** @param source null to send none */
   Bearer(Supplier<String> source) {
@@ -40,8 +42,15 @@ final class Bearer {
   /** @throws UncheckedIOException when there is no token to send now: the call is not made, as if the server could not be reached */
   void authorize(HttpRequest.Builder request) {
     if (source != null) {
-      request.header("Authorization", "Bearer " + current());
+      String token = current();
+      lastSent = token;
+      request.header("Authorization", "Bearer " + token);
     }
+  }
+
+  /** Hides the token of the latest request, and the passwords in URLs. */
+  String mask(String text) {
+    return Masking.mask(text, lastSent);
   }
 
   private String current() {

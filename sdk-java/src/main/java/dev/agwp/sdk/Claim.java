@@ -4,6 +4,8 @@ import dev.agwp.sdk.model.HeartbeatJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.nullness.Nullable;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -36,7 +38,7 @@ final class Claim {
   private String whyLost;
   private Thread runner;
   private boolean handlerStopped;
-  private Runnable onLost = () -> {};
+  private final List<Runnable> onLost = new ArrayList<>();
   private long leaseEndsNanos;
   private long dueNanos;
   private Future<?> next;
@@ -91,8 +93,10 @@ final class Claim {
     return log;
   }
 
-  StepStore steps() {
-    return new ServerSteps(client, this);
+  JobSteps newSteps() {
+    JobSteps steps = new JobSteps(new ServerSteps(client, this), client.transport::mask);
+    onLost(steps.running()::claimLost);
+    return steps;
   }
 
   /** Precedes a call that may release the claim. Until {@link #endWait}, a rejected heartbeat may only mean that the call has succeeded. */
@@ -153,7 +157,7 @@ final class Claim {
 
   /** Runs an action that does not block when the claim is lost, or immediately if it is lost already. */
   synchronized void onLost(Runnable action) {
-    onLost = action;
+    onLost.add(action);
     if (state == State.LOST) {
       action.run();
     }
@@ -318,8 +322,8 @@ final class Claim {
       state = State.LOST;
       whyLost = why;
       stopBackgroundWork();
+      onLost.forEach(Runnable::run);
       stopHandler();
-      onLost.run();
     }
   }
 

@@ -7,7 +7,6 @@ import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -23,20 +22,20 @@ public final class ClaimedJob {
   private final JobSteps steps;
   private @Nullable PrintStream log;
   private volatile JobCodec codec = JobCodec.DEFAULT;
-  private volatile boolean typeStrict;
+  private volatile boolean typeStrict = true;
 
   ClaimedJob(Job job, Claim claim) {
     this.job = job;
     this.claim = claim;
     this.logSink = claim.log();
-    this.steps = new JobSteps(claim.steps());
+    this.steps = claim.newSteps();
   }
 
   ClaimedJob(Job job, OutputStream logSink, StepStore store) {
     this.job = job;
     this.claim = null;
     this.logSink = logSink;
-    this.steps = new JobSteps(store);
+    this.steps = new JobSteps(store, text -> Masking.mask(text, null));
   }
 
   /** The work of a step without a value. */
@@ -117,23 +116,24 @@ public final class ClaimedJob {
    *
    * @param name 1 to 128 characters of {@code A-Z a-z 0-9 . _ : / @ -}, unique within the job
    * @param type the class of the value, which is converted like a payload, may be null, and can have up to 64 KiB of JSON
-   * @throws IllegalArgumentException if the name is malformed, or if the value would not be decoded as it was returned
-   * @throws IllegalStateException if this attempt has already used the name, or if the stored value is not of this type
+   * @throws IllegalArgumentException if the name is malformed
+   * @throws IllegalStateException if this attempt has already used the name
+   * @throws InvalidStepException if the value cannot be stored as it was returned, or the stored value does not fit the type; the job becomes dead
    * @throws LostClaimException if the claim is lost
    * @throws AgwpException if the server rejects the step, or the thread is interrupted
    */
   public <T extends @Nullable Object> T step(String name, Class<T> type, Callable<? extends T> function) throws Exception {
-    return typedStep(name, type, function);
+    return typedStep(name, ValueType.of(type), function);
   }
 
   /** Like {@link #step(String, Class, Callable)}, for a generic type such as {@code new TypeReference<List<String>>() {}}. */
   public <T extends @Nullable Object> T step(String name, TypeReference<T> type, Callable<? extends T> function) throws Exception {
-    return typedStep(name, type.getType(), function);
+    return typedStep(name, ValueType.of(type), function);
   }
 
   /** Like {@link #step(String, Class, Callable)}, for work without a value. */
   public void step(String name, StepAction action) throws Exception {
-    this.<@Nullable Object>typedStep(name, Object.class, () -> {
+    this.<@Nullable Object>typedStep(name, ValueType.of(Object.class), () -> {
       action.run();
       return null;
     });
@@ -141,21 +141,22 @@ public final class ClaimedJob {
 
   // The value is decoded as T, and is null only if the function returned null.
   @SuppressWarnings({"unchecked", "NullAway"})
-  private <T extends @Nullable Object> T typedStep(String name, Type type, Callable<? extends T> function) throws Exception {
+  private <T extends @Nullable Object> T typedStep(String name, ValueType type, Callable<? extends T> function) throws Exception {
     return (T) new TypedStep(name, type, codec, job.getQueue()).run(steps, function);
   }
 
   /**
    * Enqueues child jobs once, and returns them in request order when all have finished, with any outcome. Until then, this call releases the claim
    * without using an attempt, and throws. The handler later runs again from its start, so put earlier work in {@link #step}s. Names, retries and
-   * errors are as for a step.
+   * errors are as for a step. The call first waits for the steps that are running on other threads, so those steps must not wait for it.
    *
    * @param jobs 0 to 1,000 requests, for example from {@link JobType#request}, without {@code request_id}, {@code unique_key} or
-   *     {@code sequence_key}. Ignored if an earlier attempt has enqueued the children
+   *     {@code sequence_key}. Every attempt must request the same queues, types, names and payloads, in any order
+   * @throws InvalidStepException if the requests differ from the stored children; the job becomes dead
    * @throws WaitingForChildrenException if a child is unfinished; let it propagate
    */
   public List<Job> children(String name, List<EnqueueJobRequest> jobs) {
-    return steps.children(name, jobs);
+    return steps.children(name, jobs, steps.running().onThisThread());
   }
 
   JobSteps steps() {
@@ -176,7 +177,7 @@ public final class ClaimedJob {
     return claim != null && (claim.isLost() || claim.isWaiting());
   }
 
-  /** Whether a router has passed this job to the handler of a strict job type. */
+  /** False once a router has passed this job to the handler of a job type that is not strict. */
   boolean isTypeStrict() {
     return typeStrict;
   }

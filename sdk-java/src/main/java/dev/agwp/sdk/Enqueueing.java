@@ -1,9 +1,12 @@
 package dev.agwp.sdk;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
+import dev.agwp.sdk.internal.DecodingRules;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -19,14 +22,19 @@ final class Enqueueing {
   /** Returns a copy, because a caller who reuses a request means another job. */
   @SuppressWarnings("unchecked")
   static Object withRequestIds(@Nullable Object request) {
-    try {
-      Map<String, @Nullable Object> copy = VerbatimDecimals.JSON.readValue(toJson(request), OBJECT);
-      for (Object job : copy.get("jobs") instanceof List<?> batch ? batch : List.of(copy)) {
-        ((Map<String, @Nullable Object>) job).putIfAbsent(REQUEST_ID, UUID.randomUUID().toString());
-      }
-      return copy;
-    } catch (JsonProcessingException unreadable) {
-      throw new IllegalArgumentException("the request is not valid JSON: " + unreadable.getOriginalMessage(), unreadable);
+    Map<String, @Nullable Object> copy = throughJson(request);
+    for (Object job : copy.get("jobs") instanceof List<?> batch ? batch : List.of(copy)) {
+      ((Map<String, @Nullable Object>) job).putIfAbsent(REQUEST_ID, UUID.randomUUID().toString());
+    }
+    return copy;
+  }
+
+  /** Returns a message as plain JSON values, with its decimals as they are written. */
+  static Map<String, @Nullable Object> throughJson(@Nullable Object message) {
+    try (JsonParser parser = Answers.PARSERS.createParser(toJson(message))) {
+      return VerbatimDecimals.JSON.readValue(parser, OBJECT);
+    } catch (IOException unreadable) {
+      throw new IllegalArgumentException(DecodingRules.describe("request", unreadable));
     }
   }
 
@@ -35,7 +43,7 @@ final class Enqueueing {
     try {
       return Transport.JSON.writeValueAsString(request);
     } catch (JsonProcessingException unwritable) {
-      throw new IllegalArgumentException("the request cannot be written as JSON: " + unwritable.getOriginalMessage(), unwritable);
+      throw new IllegalArgumentException(DecodingRules.describeUnwritable("request", unwritable));
     }
   }
 }

@@ -1,5 +1,8 @@
 package dev.agwp.sdk;
 
+import dev.agwp.sdk.internal.InvalidResultException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,26 +20,39 @@ final class GuardedHandler {
   }
 
   Outcome outcome(ClaimedJob job) {
+    return job.steps().finish(run(job));
+  }
+
+  private Outcome run(ClaimedJob job) {
     try {
       Outcome outcome = handler.run(job);
-      return outcome != null ? outcome : Outcome.retry("no_outcome", "the handler returned null", null);
+      return outcome != null ? outcome.masked(job.steps()::mask) : Outcome.retry("no_outcome", "the handler returned null", null);
     } catch (Throwable thrown) {
       if (job.isWaiting()) {
         // Not a failure, even if the handler has wrapped the signal. The worker discards this outcome.
         return Outcome.retry("waiting_for_children", null, null);
       }
-      return Outcome.retry("handler_failed", Outcome.cut(told(job, thrown)), null);
+      String message = Outcome.cut(job.steps().mask(log(job, thrown)));
+      return thrown instanceof InvalidResultException ? Outcome.giveUp(InvalidResultException.REASON, message)
+          : Outcome.retry("handler_failed", message, null);
     }
   }
 
-  private String told(ClaimedJob job, Throwable thrown) {
+  /** Logs the error, and returns its message. */
+  private String log(ClaimedJob job, Throwable thrown) {
     try {
-      LOG.warn("job {}: the handler failed", job.id(), thrown);
-      if (logsStackTrace.getAsBoolean()) {
-        job.log().print("\nThe handler failed:\n");
-        thrown.printStackTrace(job.log());
+      StringWriter trace = new StringWriter();
+      thrown.printStackTrace(new PrintWriter(trace));
+      String masked = job.steps().mask(trace.toString());
+      if (masked.contentEquals(trace.getBuffer())) {
+        LOG.warn("job {}: the handler failed", job.id(), thrown);
+      } else {
+        LOG.warn("job {}: the handler failed\n{}", job.id(), masked);
       }
-      return String.valueOf(thrown.toString());
+      if (logsStackTrace.getAsBoolean()) {
+        job.log().print("\nThe handler failed:\n" + masked);
+      }
+      return String.valueOf(thrown instanceof InvalidResultException ? thrown.getMessage() : thrown.toString());
     } catch (RuntimeException | StackOverflowError wordless) {
       // Its getMessage() is the handler's code too.
       return thrown.getClass().getName();

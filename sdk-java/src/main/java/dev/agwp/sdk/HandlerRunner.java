@@ -3,17 +3,23 @@ package dev.agwp.sdk;
 import dev.agwp.sdk.internal.HandlerThread;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs handlers, and warns of or abandons those that keep running after their claim is lost. */
 @NullMarked
 final class HandlerRunner {
+  private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
   private static final String STILL_RUNNING = "job {}: the handler is still running after its cancellation ({})";
   private static final long CHECK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -24,7 +30,9 @@ final class HandlerRunner {
   private final Executor checks = Threads.orCaller("agwp-watchdog");
   private final ThrottledWarning occupiesSlot =
       new ThrottledWarning(STILL_RUNNING + " and occupies a slot; set or raise maxAbandonedHandlers to free it");
-  private final ThrottledWarning abandoned = new ThrottledWarning(STILL_RUNNING + ", so it was abandoned and its slot is free");
+  /** The claims whose handlers are running and have not been abandoned. */
+  private final Set<Claim> running = ConcurrentHashMap.newKeySet();
+  private volatile boolean hasAbandoned;
 
   /** How a handler ended. */
   record Returned(Outcome outcome, boolean observedCancellation) {}
@@ -39,6 +47,7 @@ final class HandlerRunner {
   Optional<Returned> run(Claim claim) {
     CompletableFuture<Optional<Returned>> ended = new CompletableFuture<>();
     claim.onLost(() -> checkLater(claim, ended));
+    running.add(claim);
     if (!startsOnOwnThread(() -> runHere(claim, ended))) {
       runHere(claim, ended);
     } else {
@@ -48,7 +57,30 @@ final class HandlerRunner {
         claim.stopHandler();
       }
     }
-    return ended.join();
+    try {
+      return ended.join();
+    } finally {
+      running.remove(claim);
+    }
+  }
+
+  /** Returns the jobs whose handlers are running. */
+  List<String> runningJobIds() {
+    return running.stream().map(claim -> claim.job().getJobId()).toList();
+  }
+
+  /** Gives up on the handlers that are still running at the end of a shutdown. */
+  void abandonAll() {
+    for (Claim claim : running) {
+      if (running.remove(claim)) {
+        hasAbandoned = true;
+        LOG.error("job {}: the handler is still running after the shutdown, so it was abandoned and its lease will expire", claim.job().getJobId());
+      }
+    }
+  }
+
+  boolean hasAbandoned() {
+    return hasAbandoned;
   }
 
   private boolean startsOnOwnThread(Runnable task) {
@@ -92,7 +124,8 @@ final class HandlerRunner {
       checkLater(claim, ended);
       occupiesSlot.log(claim.job().getJobId(), claim.whyLost());
     } else if (ended.complete(Optional.empty())) {
-      abandoned.log(claim.job().getJobId(), claim.whyLost());
+      hasAbandoned = true;
+      LOG.error(STILL_RUNNING + ", so it was abandoned and its slot is free", claim.job().getJobId(), claim.whyLost());
     } else {
       abandonable.release();
     }

@@ -1,80 +1,83 @@
 package dev.agwp.sdk;
 
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
+import dev.agwp.sdk.internal.DecodingRules;
 import dev.agwp.sdk.nullness.Nullable;
 import java.io.IOException;
-import java.lang.reflect.Type;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 
 /** Converts between typed values and the JSON objects of payloads and results. */
 final class JobCodec {
-  static final JobCodec DEFAULT = new JobCodec(Transport.JSON.copy().enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-      .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT, DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
-      .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS));
+  static final JobCodec DEFAULT = new JobCodec(DecodingRules.apply(Transport.JSON.copy()).disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+      .registerModule(RequiredFields.module()).registerModule(Optionals.module()), true);
 
   private final ObjectMapper mapper;
+  /** False for a user's mapper, whose own settings decide about nulls. */
+  private final boolean checksElements;
 
   JobCodec(ObjectMapper mapper) {
+    this(mapper, false);
+  }
+
+  private JobCodec(ObjectMapper mapper, boolean checksElements) {
     this.mapper = Objects.requireNonNull(mapper, "mapper");
-  }
-
-  /** The payload does not match its type. */
-  static final class InvalidPayloadException extends Exception {
-    private static final long serialVersionUID = 1;
-
-    InvalidPayloadException(String message, Throwable cause) {
-      super(message, cause);
-    }
-  }
-
-  <P> P decode(Map<String, @Nullable Object> payload, Class<P> type) throws InvalidPayloadException {
-    try (JsonParser parser = new ExactParser(payload)) {
-      parser.setCodec(mapper);
-      return mapper.readerFor(type).withoutRootName().readValue(parser);
-    } catch (InvalidDefinitionException undecodableType) {
-      // The worker's type is at fault, so the job must survive until the worker is fixed.
-      throw new IllegalArgumentException(undecodableType.getMessage(), undecodableType);
-    } catch (IOException | IllegalArgumentException failed) {
-      throw new InvalidPayloadException(describe("payload", failed), failed);
-    }
-  }
-
-  /** Decodes each member of an object as the given type. */
-  Map<String, @Nullable Object> decodeValues(Map<String, @Nullable Object> object, Type type) throws IOException {
-    JavaType map = mapper.getTypeFactory().constructMapType(Map.class, mapper.constructType(String.class), mapper.constructType(type));
-    try (JsonParser parser = new ExactParser(object)) {
-      parser.setCodec(mapper);
-      return mapper.readerFor(map).withoutRootName().readValue(parser);
-    }
+    this.checksElements = checksElements;
   }
 
   /**
-   * Decodes a stored result, or only its member {@code value}.
+   * Decodes a payload.
    *
-   * @throws IllegalArgumentException if that JSON is not of this type
+   * @throws DecodingRules.Mismatch if the payload does not fit the type
+   * @throws IllegalArgumentException if no payload would fit, because Jackson cannot create the type
    */
+  <P> P decode(Map<String, @Nullable Object> payload, Class<P> type) {
+    return type.cast(decode("payload", payload, false, new ValueType(type, List.of())));
+  }
+
+  /** Decodes an object, or only its member {@code value}, and calls it {@code root} in errors. Throws as {@link #decode(Map, Class)} does. */
   @Nullable
-  Object decodeResult(Map<String, @Nullable Object> stored, boolean wrapped, Type type) {
-    try (JsonParser parser = new ExactParser(stored)) {
+  Object decode(String root, Map<String, @Nullable Object> object, boolean wrapped, ValueType type) {
+    try (JsonParser parser = new ExactParser(object)) {
       parser.setCodec(mapper);
-      return wrapped ? decodeValues(stored, type).get("value") : mapper.readerFor(mapper.constructType(type)).withoutRootName().readValue(parser);
-    } catch (IOException failed) {
-      throw new IllegalArgumentException(describe("result", failed), failed);
+      ObjectReader reader = mapper.readerFor(mapper.constructType(type.type())).withoutRootName();
+      Object value = wrapped && !movesToValue(parser) ? reader.readValue("null")
+          : reader.without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readValue(parser);
+      if (checksElements) {
+        type.requireElements(value);
+      }
+      return value;
+    } catch (InvalidDefinitionException undecodableType) {
+      // The worker's type is at fault, so the job must survive until the worker is fixed.
+      throw new IllegalArgumentException(undecodableType.getOriginalMessage(), undecodableType);
+    } catch (IOException | IllegalArgumentException failed) {
+      // Without the cause, whose message contains the value.
+      throw new DecodingRules.Mismatch(DecodingRules.describe(root, failed));
     }
   }
 
+  /** Advances to the member {@code value}, and returns whether there is one. */
+  private static boolean movesToValue(JsonParser parser) throws IOException {
+    parser.nextToken();
+    while (parser.nextValue() != JsonToken.END_OBJECT) {
+      if ("value".equals(parser.currentName())) {
+        return true;
+      }
+      parser.skipChildren();
+    }
+    return false;
+  }
+
   Map<String, @Nullable Object> payload(@Nullable Object value) {
-    if (encode(value) instanceof Map<?, ?> object) {
+    if (encode("payload", value) instanceof Map<?, ?> object) {
       return withStringKeys(object);
     }
     throw new IllegalArgumentException(
@@ -84,16 +87,22 @@ final class JobCodec {
   /** Returns an object as it is, and any other value as the field {@code value}. Returns null for null. */
   @Nullable
   Map<String, @Nullable Object> result(@Nullable Object value) {
-    Object json = encode(value);
+    Object json = encode("result", value);
     if (json instanceof Map<?, ?> object) {
       return withStringKeys(object);
     }
     return json == null ? null : Map.of("value", json);
   }
 
+  /** Returns the value as maps, lists and scalars. Throws an IllegalArgumentException that calls it {@code root}. */
   @Nullable
-  Object encode(@Nullable Object value) {
-    Object json = mapper.convertValue(value, Object.class);
+  Object encode(String root, @Nullable Object value) {
+    Object json;
+    try {
+      json = mapper.convertValue(value, Object.class);
+    } catch (IllegalArgumentException | StackOverflowError unwritable) {
+      throw new IllegalArgumentException(DecodingRules.describeUnwritable(root, unwritable));
+    }
     requireFinite(json);
     return json;
   }
@@ -112,14 +121,5 @@ final class JobCodec {
   @SuppressWarnings("unchecked")
   private static Map<String, @Nullable Object> withStringKeys(Map<?, ?> jsonObject) {
     return (Map<String, @Nullable Object>) jsonObject;
-  }
-
-  /** Returns the path of the invalid field and the decoder's message, without Jackson's source location. */
-  private static String describe(String root, Exception failed) {
-    if (failed instanceof JsonMappingException mismatch) {
-      return mismatch.getPath().stream().map(step -> step.getFieldName() == null ? "[" + step.getIndex() + "]" : "." + step.getFieldName())
-          .collect(Collectors.joining("", root, ": ")) + mismatch.getOriginalMessage();
-    }
-    return root + ": " + (failed instanceof JsonProcessingException other ? other.getOriginalMessage() : failed.getMessage());
   }
 }

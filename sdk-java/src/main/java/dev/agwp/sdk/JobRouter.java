@@ -1,5 +1,7 @@
 package dev.agwp.sdk;
 
+import dev.agwp.sdk.internal.DecodingRules;
+import dev.agwp.sdk.internal.InvalidResultException;
 import dev.agwp.sdk.model.JobOutcome;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
@@ -71,7 +73,7 @@ public final class JobRouter implements JobHandler {
     return add(new Route(type.queue(), type.name()), job -> runTyped(type, handler, job));
   }
 
-  /** Like {@link #handle(JobType, Handler)}, for a declared result. If the result would not arrive as sent, the attempt fails. */
+  /** Like {@link #handle(JobType, Handler)}, for a declared result. If the result would not arrive as sent, the job becomes dead. */
   public <P, R extends @Nullable Object> JobRouter handle(JobTypeWithResult<P, R> type, ResultHandler<? super P, ? extends R> handler) {
     Objects.requireNonNull(handler, "handler");
     return handle(type.jobType(), (payload, job) -> type.passed(handler.run(payload, job)));
@@ -79,14 +81,18 @@ public final class JobRouter implements JobHandler {
 
   /**
    * Like {@link #handle(JobTypeWithResult, ResultHandler)}, for a handler that signs its result or postpones its job. It passes the job by returning
-   * {@link JobTypeWithResult#passed}. If the result of a passed outcome is not of the declared type, the attempt fails.
+   * {@link JobTypeWithResult#passed}. If the result of a passed outcome is not of the declared type, the job becomes dead.
    */
   public <P> JobRouter handleOutcome(JobTypeWithResult<P, ?> type, ResultHandler<? super P, Outcome> handler) {
     Objects.requireNonNull(handler, "handler");
     return handle(type.jobType(), (payload, job) -> {
       Outcome outcome = Objects.requireNonNull(handler.run(payload, job), "the handler returned no outcome");
       if (outcome.verdictWord().equals(JobOutcome.PASSED.getValue())) {
-        type.decode(outcome.snapshot().result());
+        try {
+          type.decode(outcome.snapshot().result());
+        } catch (IllegalArgumentException invalid) {
+          throw new InvalidResultException(String.valueOf(invalid.getMessage()));
+        }
       }
       return outcome;
     });
@@ -187,7 +193,7 @@ public final class JobRouter implements JobHandler {
     P payload;
     try {
       payload = type.codec().decode(job.payload(), type.payloadType());
-    } catch (JobCodec.InvalidPayloadException invalid) {
+    } catch (DecodingRules.Mismatch invalid) {
       return Outcome.giveUp("invalid_payload", Outcome.cut(String.valueOf(invalid.getMessage())));
     }
     Object returned = handler.run(payload, job);
@@ -201,7 +207,6 @@ public final class JobRouter implements JobHandler {
     if (returned instanceof Future || returned instanceof CompletionStage || returned instanceof Throwable) {
       throw new IllegalStateException("the handler returned a " + returned.getClass().getName() + "; it must finish its work and return the result");
     }
-    Map<String, @Nullable Object> result = type.codec().result(returned);
-    return result == null ? Outcome.passed(null) : Outcome.passed(null).withResult(result);
+    return Outcome.passedWith(() -> type.codec().result(returned));
   }
 }

@@ -5,11 +5,15 @@ import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.model.Step;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -20,12 +24,19 @@ import java.util.regex.Pattern;
 public final class JobSteps {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._:/@-]{1,128}");
   private static final int CHILDREN_MAX = 1000;
+  private static final int BAD_REQUEST = 400;
+  private static final int TOO_LARGE = 413;
 
   private final StepStore store;
+  private final UnaryOperator<String> masking;
   private final Set<String> usedNames = ConcurrentHashMap.newKeySet();
+  private final List<Runnable> preconditions = new CopyOnWriteArrayList<>();
+  private final RunningSteps running = new RunningSteps();
+  private final AtomicReference<@Nullable InvalidStepException> fatalError = new AtomicReference<>();
 
-  JobSteps(StepStore store) {
+  JobSteps(StepStore store, UnaryOperator<String> masking) {
     this.store = store;
+    this.masking = masking;
   }
 
   /** Returns the steps of the job's attempt. */
@@ -33,8 +44,45 @@ public final class JobSteps {
     return job.steps();
   }
 
-  /** Validates a name, and marks it as used in this attempt. */
+  /** Adds a check that each step and children call of this attempt runs first, on the caller's thread. Its exception propagates to the caller. */
+  public void beforeEach(Runnable precondition) {
+    preconditions.add(precondition);
+  }
+
+  /** Reserves the name and marks the step as running, until {@link #end}. Blocks while a children call may be releasing the claim. */
+  public void begin(String name) {
+    reserve(name);
+    try {
+      running.begin(name);
+      throwFatalError();
+    } catch (RuntimeException failed) {
+      end(name, false);
+      throw failed;
+    }
+  }
+
+  /** Ends a step after {@link #begin}. If the step has failed, its name is available again. */
+  public void end(String name, boolean succeeded) {
+    running.end(name);
+    if (!succeeded) {
+      release(name);
+    }
+  }
+
+  /** Makes the job dead with {@code invalid_step} when the handler ends, and returns the exception to throw. */
+  public InvalidStepException invalid(String message) {
+    return recordFatal(new InvalidStepException("invalid_step", message));
+  }
+
+  /** Hides the passwords in URLs and the client's token in the text of an error. */
+  public String mask(String text) {
+    return masking.apply(text);
+  }
+
+  /** Runs the checks of {@link #beforeEach}, validates a name, and marks it as used in this attempt. */
   public void reserve(String name) {
+    throwFatalError();
+    preconditions.forEach(Runnable::run);
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException("a step name must be 1 to 128 characters of A-Z a-z 0-9 . _ : / @ -, got \"" + name + "\"");
     }
@@ -68,23 +116,68 @@ public final class JobSteps {
 
   /** Like {@link #save}, with decimals as the client reads them in a payload. */
   Map<String, @Nullable Object> saveReceived(String name, Map<String, @Nullable Object> value) {
-    return valueOf(store.save(name, value));
+    ServerLimits.stepViolation(value).ifPresent(violation -> {
+      throw notSaved(name, violation);
+    });
+    try {
+      return valueOf(store.save(name, value));
+    } catch (AgwpException rejected) {
+      throw rejected.status() == BAD_REQUEST || rejected.status() == TOO_LARGE ? notSaved(name, rejected.getMessage()) : rejected;
+    }
   }
 
-  List<Job> children(String name, List<EnqueueJobRequest> jobs) {
+  InvalidStepException notSaved(String name, @Nullable String why) {
+    return invalid("step " + name + " was not saved: " + why);
+  }
+
+  /**
+   * Like {@link ClaimedJob#children}, for callers whose steps are not tied to a thread.
+   *
+   * @param enclosingSteps the running steps whose functions make this call; it waits for all others
+   */
+  public List<Job> children(String name, List<EnqueueJobRequest> jobs, Collection<String> enclosingSteps) {
     if (jobs.size() > CHILDREN_MAX) {
       throw new IllegalArgumentException("a step can have at most " + CHILDREN_MAX + " children, got " + jobs.size());
     }
     reserve(name);
     boolean returned = false;
     try {
-      List<Job> children = store.children(name, jobs);
+      List<Job> stored = running.release(enclosingSteps, () -> {
+        throwFatalError();
+        return store.children(name, jobs);
+      }).orElseThrow(() -> invalid("step " + name + " was saved with a value, not with children"));
+      List<Job> children = ChildMatching.inRequestOrder(name, jobs, stored);
       returned = true;
       return children;
+    } catch (InvalidStepException fatal) {
+      throw recordFatal(fatal);
     } finally {
       if (!returned) {
         release(name);
       }
+    }
+  }
+
+  RunningSteps running() {
+    return running;
+  }
+
+  /** Waits for the running steps, and returns the handler's outcome unless a step has made the job dead. */
+  Outcome finish(Outcome outcome) {
+    running.awaitAll();
+    InvalidStepException fatal = fatalError.get();
+    return fatal == null ? outcome : Outcome.giveUp(fatal.reason(), Outcome.cut(mask(String.valueOf(fatal.getMessage()))));
+  }
+
+  private InvalidStepException recordFatal(InvalidStepException fatal) {
+    fatalError.compareAndSet(null, fatal);
+    return fatal;
+  }
+
+  private void throwFatalError() {
+    InvalidStepException fatal = fatalError.get();
+    if (fatal != null) {
+      throw fatal;
     }
   }
 
@@ -93,9 +186,9 @@ public final class JobSteps {
     return (Map<String, @Nullable Object>) Objects.requireNonNull(ReceivedObject.exact(value));
   }
 
-  private static Map<String, @Nullable Object> valueOf(Step step) {
+  private Map<String, @Nullable Object> valueOf(Step step) {
     if (step.getWait()) {
-      throw new IllegalStateException("step " + step.getName() + " was saved with children, not with a value");
+      throw invalid("step " + step.getName() + " was saved with children, not with a value");
     }
     Map<String, @Nullable Object> value = step.getValue();
     return value == null ? Map.of() : value;

@@ -15,8 +15,9 @@ import java.util.regex.Pattern;
  * A queue, an optional name, the type of its payloads and the default fields of its jobs. Producers pass it to {@link AgwpClient#enqueue}, and
  * workers to {@link JobRouter#handle}. Immutable.
  *
- * <p>Jackson converts the payloads. Unknown fields are ignored. A missing field is null, or makes the payload invalid if its type is primitive. An
- * exception from the payload's constructor also makes the payload invalid.
+ * <p>Jackson converts the payloads, and never one kind of JSON value into another. Unknown fields are ignored. A missing or null field makes the
+ * payload invalid, unless it is an {@code Optional}, has a runtime annotation named {@code Nullable}, or has a default other than null, 0 and false.
+ * An exception from the payload's constructor also makes the payload invalid.
  *
  * @param <P> the payload, usually a record; it must be written as a JSON object
  */
@@ -43,7 +44,7 @@ public final class JobType<P> {
 
   /** Returns a job type without defaults. */
   public static <P> JobType<P> of(String queue, Class<P> payloadType) {
-    return new JobType<>(queue, null, payloadType, request -> {}, JobCodec.DEFAULT, new RoundTrip("payload", queue, false));
+    return new JobType<>(queue, null, payloadType, request -> {}, JobCodec.DEFAULT, new RoundTrip("payload", queue, true));
   }
 
   /**
@@ -61,12 +62,12 @@ public final class JobType<P> {
 
   /** Returns this job type with a declared result. Call this method last, after the other options. */
   public <R extends @Nullable Object> JobTypeWithResult<P, R> returning(Class<R> resultType) {
-    return new JobTypeWithResult<>(this, Objects.requireNonNull(resultType, "resultType"));
+    return new JobTypeWithResult<>(this, ValueType.of(Objects.requireNonNull(resultType, "resultType")));
   }
 
   /** Like {@link #returning(Class)}, for a generic type such as {@code new TypeReference<List<String>>() {}}. */
   public <R extends @Nullable Object> JobTypeWithResult<P, R> returning(TypeReference<R> resultType) {
-    return new JobTypeWithResult<>(this, resultType.getType());
+    return new JobTypeWithResult<>(this, ValueType.of(resultType));
   }
 
   /** Returns a copy that also applies these defaults to each new request, as in {@code withDefaults(job -> job.maxAttempts(3L))}. */
@@ -79,13 +80,18 @@ public final class JobType<P> {
     return new JobType<>(queue, name, payloadType, defaults, new JobCodec(mapper), roundTrip);
   }
 
-  /**
-   * Returns a copy that rejects a payload which a handler would not receive as it was sent, such as a subclass, or a class with an ignored field
-   * that its {@code equals} does not ignore too. Without this option, the first such payload causes a warning. A {@link TestJob} that runs the type's
-   * handler is {@link TestJob#strict} too.
-   */
+  /** Same as {@code strict(true)}, which is the default. */
   public JobType<P> strict() {
-    return new JobType<>(queue, name, payloadType, defaults, codec, new RoundTrip("payload", queue, true));
+    return strict(true);
+  }
+
+  /**
+   * Returns a copy that does or does not reject a payload which a handler would not receive as it was sent, such as a subclass, or a class with an
+   * ignored field that its {@code equals} does not ignore too. With false, the first such payload causes a warning, and a {@link TestJob} that runs
+   * the type's handler only warns too. The rules for decoding apply in either case.
+   */
+  public JobType<P> strict(boolean enabled) {
+    return new JobType<>(queue, name, payloadType, defaults, codec, new RoundTrip("payload", queue, enabled));
   }
 
   /** The queue of this type's jobs. */
@@ -114,7 +120,7 @@ public final class JobType<P> {
   /**
    * Returns the JSON for the {@code request} column of an outbox row, which {@code agwp-server relay} enqueues after your transaction commits.
    *
-   * @throws IllegalArgumentException as {@link #request} does
+   * @throws IllegalArgumentException as {@link #request} does, and if the server would reject the job, so that your transaction rolls back
    */
   public String outboxJson(P payload) {
     return outboxJson(payload, request -> {});
@@ -122,7 +128,9 @@ public final class JobType<P> {
 
   /** Like {@link #outboxJson(Object)}, with fields that override the defaults, as in {@code job -> job.sequenceKey("order-42")}. */
   public String outboxJson(P payload, Consumer<EnqueueJobRequest> overrides) {
-    return Enqueueing.toJson(apply(overrides, request(payload)));
+    EnqueueJobRequest request = apply(overrides, request(payload));
+    ServerLimits.requireEnqueueable(request);
+    return Enqueueing.toJson(request);
   }
 
   private EnqueueJobRequest apply(Consumer<EnqueueJobRequest> options, EnqueueJobRequest request) {

@@ -6,7 +6,6 @@ import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
-import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -20,10 +19,10 @@ import java.util.function.Consumer;
 @NullMarked
 public final class JobTypeWithResult<P, R extends @Nullable Object> {
   private final JobType<P> jobType;
-  private final Type resultType;
+  private final ValueType resultType;
   private final RoundTrip roundTrip;
 
-  JobTypeWithResult(JobType<P> jobType, Type resultType) {
+  JobTypeWithResult(JobType<P> jobType, ValueType resultType) {
     this.jobType = jobType;
     this.resultType = resultType;
     this.roundTrip = new RoundTrip("result", jobType.queue(), true);
@@ -52,12 +51,14 @@ public final class JobTypeWithResult<P, R extends @Nullable Object> {
   /**
    * Returns the outcome of a handler that returns this result. A handler of {@link JobRouter#handleOutcome} can add an attestation to the outcome.
    *
-   * @throws IllegalArgumentException if the result would not arrive as sent
+   * @throws IllegalArgumentException if the result would not arrive as sent; if the handler lets this propagate, the job becomes dead
    */
   public Outcome passed(R result) {
-    Map<String, @Nullable Object> json = jobType.codec().result(result);
-    roundTrip.check(result, () -> decode(json));
-    return json == null ? Outcome.passed(null) : Outcome.passed(null).withResult(json);
+    return Outcome.passedWith(() -> {
+      Map<String, @Nullable Object> json = jobType.codec().result(result);
+      roundTrip.check(result, () -> decode(json));
+      return json;
+    });
   }
 
   /**
@@ -79,7 +80,8 @@ public final class JobTypeWithResult<P, R extends @Nullable Object> {
   @Nullable
   Object decode(@Nullable Map<String, @Nullable Object> stored) {
     JobCodec codec = jobType.codec();
-    boolean nullable = !(resultType instanceof Class<?> type && type.isPrimitive());
-    return AwaitedResult.decode(stored, nullable, (json, wrapped) -> codec.decodeResult(json, wrapped, resultType), codec::encode);
+    boolean nullable = !(resultType.type() instanceof Class<?> type && type.isPrimitive());
+    return AwaitedResult.decode(stored, nullable, (json, wrapped) -> codec.decode("result", json, wrapped, resultType),
+        value -> codec.encode("result", value));
   }
 }

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** The steps of a {@link TestJob}. Values and results pass through JSON, as they do with a server. */
 @NullMarked
@@ -40,16 +41,12 @@ final class MemorySteps implements StepStore {
   }
 
   @Override
-  public synchronized List<Job> children(String name, List<EnqueueJobRequest> jobs) {
+  public synchronized Optional<List<Job>> children(String name, List<EnqueueJobRequest> jobs) {
     if (!steps.containsKey(name)) {
       children.put(name, jobs.stream().map(this::run).toList());
       steps.put(name, new Step().name(name).wait(true));
     }
-    List<Job> finished = children.get(name);
-    if (finished == null) {
-      throw new IllegalStateException("step " + name + " was saved with a value, not with children");
-    }
-    return finished;
+    return Optional.ofNullable(children.get(name));
   }
 
   private Job run(EnqueueJobRequest request) {
@@ -72,7 +69,7 @@ final class MemorySteps implements StepStore {
 
   private static <T> T throughJson(T message, Class<T> type) {
     try {
-      return Answers.read(ReceivedObject.JSON, Transport.JSON.writeValueAsBytes(message), type);
+      return Answers.read(ExactDecimals.JSON, Transport.JSON.writeValueAsBytes(message), type);
     } catch (IOException unwritable) {
       throw new UncheckedIOException(unwritable);
     }

@@ -3,6 +3,8 @@ package dev.agwp.sdk;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import dev.agwp.attestation.DsseEnvelope;
+import dev.agwp.sdk.internal.DecodingRules;
+import dev.agwp.sdk.internal.InvalidResultException;
 import dev.agwp.sdk.model.Attestation;
 import dev.agwp.sdk.model.CompleteJobRequest;
 import dev.agwp.sdk.model.FailJobRequest;
@@ -12,6 +14,8 @@ import dev.agwp.sdk.nullness.Nullable;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * How an attempt ended: with a verdict ({@link #passed}, {@link #failed}), which completes the job, or without one
@@ -108,15 +112,14 @@ public final class Outcome {
    * data, no iterator, and leave it as it is once the handler has returned.
    *
    * @throws IllegalStateException when there is no verdict
-   * @throws IllegalArgumentException when it cannot be written as JSON
+   * @throws IllegalArgumentException when it cannot be written as JSON; if the handler lets this propagate, the job becomes dead
    */
   public Outcome withResult(Map<String, @Nullable Object> result) {
     try {
       // Now, as the handler's own failure: the worker would take it for a server that does not answer.
       Transport.JSON.writeValueAsBytes(result);
     } catch (JsonProcessingException unwritable) {
-      throw new IllegalArgumentException("the result cannot be written as JSON; use maps, lists, strings and numbers: " + unwritable.getMessage(),
-          unwritable);
+      throw new InvalidResultException(DecodingRules.describeUnwritable("the result", unwritable) + "; use maps, lists, strings and numbers");
     }
     verdict().result(result);
     return this;
@@ -192,10 +195,27 @@ public final class Outcome {
     return failure != null && !givesUp();
   }
 
-  /** What is reported in its place when the server has refused it. A job that was given up is not tried again for that. */
+  /** Returns a passed outcome with the encoded result, if there is one. An IllegalArgumentException of the encoder makes the result invalid. */
+  static Outcome passedWith(Supplier<@Nullable Map<String, @Nullable Object>> encoder) {
+    Map<String, @Nullable Object> result;
+    try {
+      result = encoder.get();
+    } catch (IllegalArgumentException invalid) {
+      throw new InvalidResultException(String.valueOf(invalid.getMessage()));
+    }
+    return result == null ? passed(null) : passed(null).withResult(result);
+  }
+
+  /** Returns this outcome with the message of its failure masked. */
+  Outcome masked(UnaryOperator<String> masking) {
+    FailJobRequest copy = failure();
+    return copy == null || copy.getMessage() == null ? this : new Outcome(null, copy.message(masking.apply(copy.getMessage())));
+  }
+
+  /** Returns what is reported after the server has rejected this outcome. Only a retry stays one: a completion's work must not be repeated. */
   Outcome refused(@Nullable String why) {
     String message = cut("the outcome was rejected: " + why);
-    return givesUp() ? giveUp("outcome_refused", message) : retry("outcome_refused", message, null);
+    return isRetry() ? retry("outcome_refused", message, null) : giveUp("outcome_refused", message);
   }
 
   /** The beginning of a text that is not longer than the contract takes. */

@@ -1,5 +1,6 @@
 package dev.agwp.sdk;
 
+import dev.agwp.sdk.internal.DecodingRules;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.nullness.NullMarked;
 import java.util.List;
@@ -52,7 +53,7 @@ public final class RecordingClient extends AgwpClient {
   private static <P> P decode(JobType<P> type, EnqueueJobRequest request) {
     try {
       return type.codec().decode(TestJob.of(request).claimed().payload(), type.payloadType());
-    } catch (JobCodec.InvalidPayloadException invalid) {
+    } catch (DecodingRules.Mismatch invalid) {
       throw new IllegalStateException("a recorded job of queue " + type.queue() + " does not decode: " + invalid.getMessage(), invalid);
     }
   }

@@ -2,6 +2,7 @@ package dev.agwp.sdk;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.agwp.sdk.AgwpException.Refusal;
+import dev.agwp.sdk.internal.DecodingRules;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.FindStepRequest;
 import dev.agwp.sdk.model.FindStepResponse;
@@ -14,6 +15,7 @@ import dev.agwp.sdk.nullness.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -46,7 +48,7 @@ final class ServerSteps implements StepStore {
   }
 
   @Override
-  public List<Job> children(String name, List<EnqueueJobRequest> jobs) {
+  public Optional<List<Job>> children(String name, List<EnqueueJobRequest> jobs) {
     // The server rejects log uploads once the claim is released.
     claim.log().uploadPending();
     boolean released = false;
@@ -64,10 +66,13 @@ final class ServerSteps implements StepStore {
     do {
       // Throws WaitingForChildrenException if the claim has just been released.
       FindStepResponse page = findPage(name, pageToken);
+      if (page.getStep() != null && !page.getStep().getWait()) {
+        return Optional.empty();
+      }
       children.addAll(page.getChildren());
       pageToken = page.getNextPageToken();
     } while (pageToken != null);
-    return children;
+    return Optional.of(children);
   }
 
   private SaveStepRequest saveRequest(String name) {
@@ -118,7 +123,7 @@ final class ServerSteps implements StepStore {
       throw failed;
     }
     if (failed.getCause() instanceof JsonProcessingException unwritable) {
-      throw new IllegalArgumentException("a payload cannot be written as JSON: " + unwritable.getOriginalMessage(), unwritable);
+      throw new IllegalArgumentException(DecodingRules.describeUnwritable("request", unwritable));
     }
     if (!failed.mayPass()) {
       throw failed;

@@ -7,6 +7,7 @@ import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Where the steps of one job are kept: on the server, or in memory for a {@link TestJob}. */
 @NullMarked
@@ -18,6 +19,6 @@ interface StepStore {
   /** Returns the stored step. */
   Step save(String name, Map<String, @Nullable Object> value);
 
-  /** Enqueues the children once, and returns them in request order if all have finished. */
-  List<Job> children(String name, List<EnqueueJobRequest> jobs);
+  /** Enqueues the children once, and returns them in stored order if all have finished. Returns nothing if the step was saved with a value. */
+  Optional<List<Job>> children(String name, List<EnqueueJobRequest> jobs);
 }

@@ -1,8 +1,10 @@
 package dev.agwp.sdk;
 
+import dev.agwp.sdk.internal.DecodingRules;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.nullness.NullMarked;
+import dev.agwp.sdk.nullness.Nullable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +23,8 @@ public final class TestJob {
   private final ByteArrayOutputStream log = new ByteArrayOutputStream();
   private final ClaimedJob claimed;
   private final MemorySteps steps;
-  private boolean strict;
+  /** Null leaves the choice to the job type. */
+  private @Nullable Boolean strict;
 
   private TestJob(Job job, MemorySteps steps) {
     this.steps = steps;
@@ -46,9 +49,9 @@ public final class TestJob {
     Job job = new Job().jobId(UUID.randomUUID().toString()).state(JobState.QUEUED).priority(0).attempts(0L).maxAttempts(MAX_ATTEMPTS_DEFAULT)
         .runAt(now).createdAt(now).updatedAt(now);
     try {
-      return ReceivedObject.JSON.readerForUpdating(job).readValue(Transport.JSON.writeValueAsBytes(request));
+      return ExactDecimals.JSON.readerForUpdating(job).readValue(Transport.JSON.writeValueAsBytes(request));
     } catch (IOException unwritable) {
-      throw new IllegalArgumentException("the payload cannot be written as JSON: " + unwritable.getMessage(), unwritable);
+      throw new IllegalArgumentException(DecodingRules.describeUnwritable("request", unwritable));
     }
   }
 
@@ -57,9 +60,14 @@ public final class TestJob {
     return claimed;
   }
 
-  /** Makes {@link #run} fail for what the server would reject, as it does for the handler of a {@link JobType#strict} type. Returns this job. */
+  /** Same as {@code strict(true)}. */
   public TestJob strict() {
-    strict = true;
+    return strict(true);
+  }
+
+  /** Whether {@link #run} fails for what the server would reject. Defaults to true, unless the handler's job type is not strict. Returns this job. */
+  public TestJob strict(boolean enabled) {
+    strict = enabled;
     return this;
   }
 
@@ -81,20 +89,20 @@ public final class TestJob {
   }
 
   /**
-   * Runs a handler on this thread, and returns the outcome that a worker would report: an exception becomes a retry with {@code handler_failed}. It
-   * logs a warning if the server would reject the payload or the outcome, for example for a result over 256 KiB or a string with U+0000.
+   * Runs a handler on this thread, and returns the outcome that a worker would report: an exception becomes a retry with {@code handler_failed}.
    *
-   * @throws AssertionError instead of the warning, if this job or the handler's job type is strict
+   * @throws AssertionError if the server would reject the payload or the outcome, for example for a result over 256 KiB or a string with U+0000. A
+   *     job that is not {@link #strict(boolean) strict} logs a warning instead
    */
   public Outcome run(JobHandler handler) {
     Outcome outcome = new GuardedHandler(handler, () -> false).outcome(claimed);
     ServerLimits.violation(claimed.payload(), outcome).ifPresent(violation -> {
-      if (strict || claimed.isTypeStrict()) {
+      if (strict == null ? claimed.isTypeStrict() : strict) {
         throw new AssertionError(violation);
       }
       LOG.warn(violation);
     });
-    return outcome;
+    return ServerLimits.withStorableResult(outcome);
   }
 
   /** Everything that has been written to the job's log. */

@@ -75,7 +75,7 @@ final class Transport {
 
   /** Creates a transport that opens no connection. Its URL and timeout are never used. */
   Transport(Recorder recorder) {
-    this(URI.create("http://recording.invalid"), null, recorder, new Bearer(null), ReceivedObject.JSON, Duration.ofSeconds(1), 1);
+    this(URI.create("http://recording.invalid"), null, recorder, new Bearer(null), ExactDecimals.JSON, Duration.ofSeconds(1), 1);
   }
 
   private Transport(URI server, Connections connections, Recorder recorder, Bearer bearer, ObjectMapper reader, Duration requestTimeout,
@@ -89,7 +89,8 @@ final class Transport {
     this.requestTimeout = requestTimeout;
     this.triesMax = triesMax;
     this.inAll = null;
-    this.generatesRequestIds = false;
+    // A random ID would make recorded requests differ from the expected ones.
+    this.generatesRequestIds = recorder == null;
     this.versionCheck = new ServerVersionCheck();
     this.ignoredFieldsWarning = null;
   }
@@ -118,12 +119,16 @@ final class Transport {
     return new Transport(this, requestTimeout, tries, inAll, generatesRequestIds, ignoredFieldsWarning);
   }
 
-  Transport withIdempotentEnqueue() {
-    return new Transport(this, requestTimeout, triesMax, inAll, true, ignoredFieldsWarning);
+  Transport withIdempotentEnqueue(boolean enabled) {
+    return new Transport(this, requestTimeout, triesMax, inAll, enabled, ignoredFieldsWarning);
   }
 
   Transport withIgnoredFieldsWarning(ThrottledWarning warning) {
     return new Transport(this, requestTimeout, triesMax, inAll, generatesRequestIds, warning);
+  }
+
+  String mask(String text) {
+    return bearer.mask(text);
   }
 
   Duration requestTimeout() {

@@ -3,6 +3,7 @@ package dev.agwp.sdk;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -19,12 +20,15 @@ import org.slf4j.LoggerFactory;
  *
  * <p>When the server says that a claim is lost, or its lease has run out while the server could not be reached, or the job exceeds its
  * {@code timeout_seconds}, the handler is interrupted and nothing is reported. A worker that is closed claims no more, gives its handlers a grace
- * time, then interrupts them and hands their claims back. It still reports the result of a handler that never observed that interrupt.
+ * time, then interrupts them and hands their claims back. It waits for a handler that never observes that interrupt, renews its lease
+ * and reports its result.
  */
 @NullMarked
 public final class Worker implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
   private static final long RELEASE_WITHIN_SECONDS = 30;
+  private static final Duration NO_LIMIT = ChronoUnit.FOREVER.getDuration();
+  private static final long CLEANUP_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
   private static final long PAUSE_WITHOUT_THREADS_SECONDS = 1;
   /** Each release is a request, and a claim of 1,000 jobs must be released well within their timeouts. */
   private static final int CONCURRENT_RELEASES = 64;
@@ -42,9 +46,12 @@ public final class Worker implements AutoCloseable {
   private final ExecutorService releasers = Threads.upTo(CONCURRENT_RELEASES, "agwp-release");
   private final CountDownLatch ended = new CountDownLatch(1);
   private final CountDownLatch hasClosed = new CountDownLatch(1);
+  private final AtomicBoolean hasLoggedWait = new AtomicBoolean();
   private Thread claimer;
   private volatile boolean closing;
   private volatile boolean paused;
+  /** Set by a signal that ends the wait for interrupted handlers. */
+  private volatile boolean stopsWaiting;
 
   Worker(AgwpClient client, WorkerOptions options, JobHandler handler, WorkerListener listener) {
     this.options = options;
@@ -106,7 +113,7 @@ public final class Worker implements AutoCloseable {
     private int maxAbandonedHandlers;
     private boolean logStackTraces = true;
     private Duration grace = Duration.ofSeconds(10);
-    private Duration cleanupTimeout = Duration.ofSeconds(RELEASE_WITHIN_SECONDS);
+    private Duration cleanupTimeout = NO_LIMIT;
     private boolean requireFencing;
     private WorkerListener listener = new WorkerListener() {};
 
@@ -159,7 +166,8 @@ public final class Worker implements AutoCloseable {
     /**
      * How many outcomes may await the server's acknowledgement while their handlers' slots run other jobs. 0..1000. Defaults to 0, with which a slot
      * waits for its acknowledgement. The listener receives these outcomes on the threads that send them. {@link Worker#close()} waits for the
-     * outcomes until the grace period and the cleanup timeout have passed. {@link Worker#runOne()} ignores this option.
+     * outcomes for the grace period plus the cleanup timeout, or plus 30 seconds if there is none.
+     * {@link Worker#runOne()} ignores this option.
      */
     public Builder maxPendingReports(int reports) {
       maxPendingReports = reports;
@@ -168,7 +176,8 @@ public final class Worker implements AutoCloseable {
 
     /**
      * How many handlers may keep running without a slot. 0..1000. Defaults to 0. A handler is abandoned if it is still running 5 seconds after its
-     * job timed out or its claim was lost. It keeps its thread, and {@link Worker#close()} does not wait for it.
+     * job timed out or its claim was lost. It keeps its thread, {@link Worker#close()} does not wait for it, and {@link Worker#run()} ends
+     * with an {@link AbandonedHandlerException}.
      */
     public Builder maxAbandonedHandlers(int handlers) {
       maxAbandonedHandlers = handlers;
@@ -188,8 +197,8 @@ public final class Worker implements AutoCloseable {
     }
 
     /**
-     * How long {@link Worker#close()} waits for interrupted handlers to return and release their claims. After that time, the remaining leases are
-     * left to expire. 0 or more. Defaults to 30 seconds, of which a slow log upload can use 25.
+     * How long {@link Worker#close()} waits for interrupted handlers to return and release their claims. After that time, the remaining handlers
+     * are abandoned and their leases expire. 0 or more; a slow log upload can use 25 seconds. By default there is no limit.
      */
     public Builder cleanupTimeout(Duration time) {
       cleanupTimeout = time;
@@ -221,13 +230,38 @@ public final class Worker implements AutoCloseable {
   }
 
   /**
-   * Claims and works until {@link #close()}.
+   * Claims and works until {@link #close()}, and returns when the worker has shut down. An error that stops the worker is also logged.
    *
+   * @throws AbandonedHandlerException after the shutdown, if the worker has ever left a handler running
    * @throws AgwpException when the server refuses the claims themselves, for example for a queue name that is none, and as
    *     {@link AccessRefusedException} when it refuses the token
    * @throws UnfencedServerException when fencing is required and the server does not check it; handlers that run go on until close()
    */
   public void run() {
+    claimUntilStopped();
+    if (closing) {
+      awaitClosed();
+    }
+    requireNoAbandonedHandlers();
+  }
+
+  /** Whether the worker has ever left a handler running, because of a signal, {@link Builder#cleanupTimeout} or {@link Builder#maxAbandonedHandlers}. */
+  public boolean hasAbandonedHandlers() {
+    return attempts.runner().hasAbandoned();
+  }
+
+  private void requireNoAbandonedHandlers() {
+    if (hasAbandonedHandlers()) {
+      throw new AbandonedHandlerException(options.label());
+    }
+  }
+
+  private void logStopped(Throwable error) {
+    String code = error instanceof AgwpException rejected ? " (" + rejected.code() + ", HTTP " + rejected.status() + ")" : "";
+    LOG.error("worker {} stopped: {}{}", options.label(), error, code);
+  }
+
+  private void claimUntilStopped() {
     begin();
     try {
       while (!closing) {
@@ -239,6 +273,9 @@ public final class Worker implements AutoCloseable {
       }
     } catch (InterruptedException closed) {
       LOG.debug("interrupted; no more jobs will be claimed");
+    } catch (RuntimeException | Error fatal) {
+      logStopped(fatal);
+      throw fatal;
     } finally {
       pipeline.stop();
       pipeline.removeWaiting().forEach(this::releaseLater);
@@ -281,18 +318,21 @@ public final class Worker implements AutoCloseable {
   }
 
   /**
-   * Processes jobs until SIGTERM, SIGINT or {@link #close()}, and returns when the worker has shut down. A second signal ends the grace period. While
-   * this method runs, the two signals do not end the JVM.
+   * Processes jobs until SIGTERM, SIGINT or {@link #close()}, and returns when the worker has shut down. A signal during the grace period ends it, and
+   * one after it abandons the remaining handlers. While this method runs, the two signals do not end the JVM.
    *
    * <p>If the JVM shuts down, a shutdown hook drains the worker. That also covers signals where the JVM lacks the module {@code jdk.unsupported}.
    *
    * @throws AgwpException as {@link #run()} does, after the worker has shut down
    * @throws UnfencedServerException likewise
+   * @throws AbandonedHandlerException likewise
    */
   public void runUntilSignal() {
     AtomicBoolean signalled = new AtomicBoolean();
     Runnable onSignal = () -> {
-      if (signalled.getAndSet(true)) {
+      if (attempts.isDraining()) {
+        stopsWaiting = true;
+      } else if (signalled.getAndSet(true)) {
         closeLater(Duration.ZERO);
       } else {
         stopClaiming();
@@ -302,7 +342,7 @@ public final class Worker implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(hook);
     Signals.add(onSignal);
     try {
-      run();
+      claimUntilStopped();
     } finally {
       if (signalled.get()) {
         close(options.grace());
@@ -316,6 +356,7 @@ public final class Worker implements AutoCloseable {
         LOG.debug("the JVM is shutting down");
       }
     }
+    requireNoAbandonedHandlers();
   }
 
   /**
@@ -335,7 +376,11 @@ public final class Worker implements AutoCloseable {
     } catch (InterruptedException closed) {
       LOG.debug("worker closed; no more jobs will be claimed");
     } catch (ExecutionException failed) {
+      logStopped(failed);
       throw new IllegalStateException(failed.getCause());
+    } catch (RuntimeException | Error fatal) {
+      logStopped(fatal);
+      throw fatal;
     } finally {
       end();
     }
@@ -432,11 +477,15 @@ public final class Worker implements AutoCloseable {
     if (!closing) {
       close(options.grace());
     } else if (!isOwnThread()) {
-      try {
-        hasClosed.await();
-      } catch (InterruptedException impatient) {
-        Thread.currentThread().interrupt();
-      }
+      awaitClosed();
+    }
+  }
+
+  private void awaitClosed() {
+    try {
+      hasClosed.await();
+    } catch (InterruptedException impatient) {
+      Thread.currentThread().interrupt();
     }
   }
 
@@ -453,14 +502,17 @@ public final class Worker implements AutoCloseable {
     long startNanos = System.nanoTime();
     handlers.shutdown();
     try {
+      long waitedNanos = 0;
       if (!handlers.awaitTermination(TimeUnit.MILLISECONDS.convert(grace), TimeUnit.MILLISECONDS)) {
         drain();
-        handlers.awaitTermination(TimeUnit.MILLISECONDS.convert(options.cleanupTimeout()), TimeUnit.MILLISECONDS);
+        waitedNanos = awaitInterruptedHandlers();
       }
       ended.await(RELEASE_WITHIN_SECONDS, TimeUnit.SECONDS);
       if (hasClosed.getCount() > 0) {
+        Duration cleanup = options.cleanupTimeout().equals(NO_LIMIT) ? Duration.ofSeconds(RELEASE_WITHIN_SECONDS).plusNanos(waitedNanos)
+            : options.cleanupTimeout();
         long limitNanos = Math.min(TimeUnit.NANOSECONDS.convert(grace), Long.MAX_VALUE / 2)
-            + Math.min(TimeUnit.NANOSECONDS.convert(options.cleanupTimeout()), Long.MAX_VALUE / 2);
+            + Math.min(TimeUnit.NANOSECONDS.convert(cleanup), Long.MAX_VALUE / 2);
         awaitBackgroundCalls(startNanos + limitNanos);
       }
     } catch (InterruptedException impatient) {
@@ -473,6 +525,25 @@ public final class Worker implements AutoCloseable {
     // Before the listener is told, which may close too.
     hasClosed.countDown();
     attempts.giveUpReports();
+  }
+
+  /** Waits for the handlers after the grace period, abandons those that outlast the wait, and returns its length in nanoseconds. */
+  private long awaitInterruptedHandlers() throws InterruptedException {
+    long startNanos = System.nanoTime();
+    long limitNanos = TimeUnit.NANOSECONDS.convert(options.cleanupTimeout());
+    long waitedNanos = 0;
+    while (!handlers.awaitTermination(Math.min(limitNanos - waitedNanos, CLEANUP_POLL_NANOS), TimeUnit.NANOSECONDS)) {
+      waitedNanos = System.nanoTime() - startNanos;
+      if (stopsWaiting || waitedNanos >= limitNanos) {
+        attempts.runner().abandonAll();
+        break;
+      }
+      List<String> jobIds = attempts.runner().runningJobIds();
+      if (!jobIds.isEmpty() && !hasLoggedWait.getAndSet(true)) {
+        LOG.warn("worker {} is waiting for handlers that have not stopped, and renews the leases of their jobs: {}", options.label(), jobIds);
+      }
+    }
+    return waitedNanos;
   }
 
   /** Waits for the queued reports, and for the release of prefetched jobs. */

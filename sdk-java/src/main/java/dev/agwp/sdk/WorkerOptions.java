@@ -14,7 +14,7 @@ record WorkerOptions(
   private static final int QUEUED_MAX = 1_000;
   private static final int QUEUES_MAX = 32;
   private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9._:/@-]{1,128}");
-  private static final Pattern QUEUE = Pattern.compile("[A-Za-z0-9._:-]{1,128}");
+  static final Pattern QUEUE = Pattern.compile("[A-Za-z0-9._:-]{1,128}");
 
   WorkerOptions {
     require(LABEL.matcher(label).matches(), "label must be 1..128 characters of A-Z a-z 0-9 . _ : / @ -, got " + label);

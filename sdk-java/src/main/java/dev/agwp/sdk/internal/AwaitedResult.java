@@ -63,7 +63,7 @@ public final class AwaitedResult {
       Function<Object, @Nullable Object> encoder) {
     Object result = stored == null ? null : unwrap(stored, decoder, encoder);
     if (result == null && !nullable) {
-      throw new IllegalArgumentException("there is no result, and the result type cannot be null");
+      throw new DecodingRules.Mismatch("there is no result, and the result type cannot be null");
     }
     return result;
   }

@@ -51,8 +51,7 @@ public final class RoundTrip {
     try {
       return new ValueComparison().difference(sent, decode.call()).map(difference -> field + difference);
     } catch (Exception | StackOverflowError undecodable) {
-      // Jackson's further lines are the source location.
-      return Optional.of("it does not decode (" + String.valueOf(undecodable.getMessage()).lines().findFirst().orElse("") + ")");
+      return Optional.of("it does not decode (" + DecodingRules.describe(field, undecodable) + ")");
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.agwp.sdk.worker;
 
 import dev.agwp.attestation.SigningKey;
+import dev.agwp.sdk.AbandonedHandlerException;
 import dev.agwp.sdk.AccessRefusedException;
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.AgwpException;
@@ -201,7 +202,9 @@ final class AgWorker implements Callable<Integer> {
     out.awaitWritten(LAST_LINES_WITHIN);
     warnings.awaitWritten(Duration.ofSeconds(1));
     // A signal that was obeyed is no failure: without this the JVM would exit with 128 + signal. Nor is it a job that passed.
-    if (endsIt) {
+    if (worker.hasAbandonedHandlers()) {
+      Runtime.getRuntime().halt(NO_VERDICT);
+    } else if (endsIt) {
       Runtime.getRuntime().halt(once ? status(progress.lastReported()) : 0);
     } else if (ownStatus != null) {
       Runtime.getRuntime().halt(ownStatus);
@@ -215,6 +218,8 @@ final class AgWorker implements Callable<Integer> {
       }
       worker.run();
       return PASSED;
+    } catch (AbandonedHandlerException logged) {
+      return NO_VERDICT;
     } catch (AccessRefusedException stranger) {
       command.commandLine().getErr().println("The server denied this worker access (" + stranger.code() + "): " + stranger.getMessage()
           + ". Specify a token with the work scope, using --token-file or AGWP_TOKEN.");
