@@ -12,7 +12,7 @@ DATABASES = {
 
 
 def backend(**options):
-    return {"BACKEND": "agwp.django.backend.AgwpBackend", "QUEUES": ["default", "other"], "OPTIONS": options}
+    return {"BACKEND": "agwp.django.backend.AgwpBackend", "QUEUES": ["default", "other"], "OPTIONS": {"OUTBOX_DATABASE": None, **options}}
 
 
 TASKS = {

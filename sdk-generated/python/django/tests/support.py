@@ -12,7 +12,7 @@ os.environ["DJANGO_SETTINGS_MODULE"] = "settings"
 os.environ["PYTHONPATH"] = str(Path(__file__).parent)
 django.setup()
 for database in ("default", "sqlite"):
-    call_command("migrate", database=database, verbosity=0)
+    call_command("migrate", database=database, run_syncdb=True, verbosity=0)
 
 client = default_task_backend.client
 
@@ -38,8 +38,8 @@ def signals_of(result):
     return Path(f"signals-{result.id}").read_text().splitlines()
 
 
-def start_worker(add_cleanup, *options):
-    worker = subprocess.Popen([sys.executable, "-m", "django", "agwp_worker", *options])
+def start_worker(add_cleanup, *options, **process):
+    worker = subprocess.Popen([sys.executable, "-m", "django", "agwp_worker", *options], **process)
     add_cleanup(worker.wait)
     add_cleanup(worker.kill)
     return worker

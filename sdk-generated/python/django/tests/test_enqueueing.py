@@ -8,6 +8,7 @@ from datetime import datetime, timezone
 from unittest import mock
 
 from agwp.django import TaskAborted
+from django import test
 from django.core import checks
 from django.core.exceptions import ImproperlyConfigured
 from django.core.management import call_command
@@ -46,6 +47,20 @@ class EnqueueingTest(unittest.TestCase):
                 result = echo.enqueue()
                 transaction.set_rollback(True, rolled_back)
             self.assertEqual(([], []), (jobs_of(result), self.enqueued))
+
+    def test_outbox_rejects_a_task_in_the_transaction_of_another_database(self):
+        task = echo.using(backend="outbox-default")
+        with transaction.atomic("sqlite"):
+            self.assertRaisesRegex(transaction.TransactionManagementError, "on_commit.*using='sqlite'", task.enqueue)
+            with transaction.atomic("default"):
+                self.assertRaises(transaction.TransactionManagementError, task.enqueue)
+        self.assertEqual([], self.enqueued)
+
+        with transaction.atomic("default"):
+            with transaction.atomic("sqlite"):
+                transaction.on_commit(task.enqueue, using="sqlite")
+            self.assertEqual("READY", task.get_result(self.enqueued[0]).status)
+            transaction.set_rollback(True)
 
     def test_manual_transaction_is_an_error(self):
         transaction.set_autocommit(False)
@@ -108,7 +123,20 @@ class EnqueueingTest(unittest.TestCase):
         self.assertEqual((echo.run_after, tokyo, None), (jobs_of(result)[0].run_at, result.task.run_after, result.enqueued_at.tzinfo))
 
 
+class InsideTestCaseTest(test.TestCase):
+    databases = "__all__"
+
+    def test_outbox_ignores_the_transactions_of_the_test_case(self):
+        result = echo.using(backend="outbox-default").enqueue(1)
+        self.assertEqual([1], result.task.get_result(result.id).args)
+
+
 class SettingsTest(unittest.TestCase):
+    def test_outbox_must_be_named_or_declined(self):
+        with override_settings(TASKS={"default": {**backend(), "OPTIONS": {}}}):
+            self.assertRaisesRegex(ImproperlyConfigured, "OUTBOX_DATABASE is required.*None", checks.run_checks)
+            self.assertRaises(ImproperlyConfigured, echo.enqueue)
+
     def test_unsupported_option_is_an_error(self):
         for options in ({"OUTBOX": True}, {"JOB_DEFAULTS": {"unique_key": "a"}}):
             with override_settings(TASKS={"default": backend(**options)}):

@@ -44,9 +44,14 @@ def fail_first(context, permanently):
     return context.attempt
 
 
+@task(backend="retrying")
+def return_invalid(kind):
+    return {"object": object(), "bytes": b"\xffsecret", "nan": float("nan"), "large": "x" * 300_000, "nul": "\0"}[kind]
+
+
 @task
-def misbehave(how):
-    return {"exit": sys.exit, "object": object, "nan": lambda: float("nan"), "large": lambda: "x" * 300_000}[how]()
+def exit_process():
+    sys.exit()
 
 
 @task

@@ -9,13 +9,11 @@ from django.conf import settings
 from django.tasks import Task, TaskResult, TaskResultStatus
 from django.tasks.base import TASK_MAX_PRIORITY, TASK_MIN_PRIORITY, TaskError
 from django.utils import timezone
-from pydantic import AwareDatetime, BaseModel, Field
+from pydantic import AwareDatetime, BaseModel, ValidationError
 from typing_extensions import ParamSpec
 
 from agwp._generated.messages import EnqueueJobRequest, Job
-from agwp._message import json_of
-from agwp._outcome import Outcome
-from agwp._server_limits import violation
+from agwp._server_limits import require_enqueueable
 from agwp.django import TaskAborted
 from agwp.django._task_types import type_of
 
@@ -27,8 +25,8 @@ ID_LABEL = "django-task="
 
 
 class Payload(BaseModel):
-    args: list[Any] = Field(default_factory=list)
-    kwargs: dict[str, Any] = Field(default_factory=dict)
+    args: list[Any]
+    kwargs: dict[str, Any]
     # A retry changes the job's run_at.
     run_after: Optional[AwareDatetime] = None
 
@@ -57,37 +55,42 @@ def update(result: TaskResult[..., Any], **fields: object) -> None:
 
 
 def request_for(result: TaskResult[..., Any], defaults: dict[str, Any]) -> EnqueueJobRequest:
-    """Raises ``ValueError`` for a payload that the server would reject, because the job may be sent only after the caller's commit."""
+    """Raises ``ValueError`` for a request that the server would reject, because the job may be sent only after the caller's commit."""
     task = result.task
     payload: dict[str, Any] = {"args": result.args, "kwargs": result.kwargs}
     run_at = task.run_after
     if run_at is not None:
         run_at = run_at if timezone.is_aware(run_at) else timezone.make_aware(run_at, timezone.get_default_timezone())
         payload["run_after"] = run_at.isoformat()
-    json_of(payload)  # Rejects NaN.
-    if problem := violation(payload, Outcome.passed()):
-        raise ValueError(problem)
     fields = {**defaults, "labels": [*(defaults.get("labels") or []), ID_LABEL + result.id]}
-    return EnqueueJobRequest(
+    request = EnqueueJobRequest(
         queue=task.queue_name, type=type_of(task), payload=payload, priority=int(task.priority), run_at=run_at, request_id=result.id, **fields
     )
+    require_enqueueable(request)
+    return request
 
 
 def result_of_request(
     task: Task[..., Any], alias: str, result_id: str, request: EnqueueJobRequest | Job, enqueued_at: datetime
 ) -> TaskResult[..., Any]:
-    """Returns the result as it was when enqueued. Raises ``pydantic.ValidationError`` if the payload is not that of a task."""
-    payload = Payload.model_validate(request.payload or {})
+    """Returns the result as it was when enqueued. An invalid payload has no arguments, so that its job's failure can be read."""
+    try:
+        payload = Payload.model_validate(request.payload or {})
+    except ValidationError:
+        payload = Payload(args=[], kwargs={})
     # An operator or another producer can set a priority that Django rejects.
     priority = max(TASK_MIN_PRIORITY, min(TASK_MAX_PRIORITY, request.priority or 0))
     task = task.using(backend=alias, queue_name=request.queue, priority=priority, run_after=payload.run_after and _django_time(payload.run_after))
     return ready_result(task, result_id, payload.args, payload.kwargs, _django_time(enqueued_at))
 
 
-def result_of_job(task: Task[..., Any], alias: str, job: Job) -> TaskResult[..., Any]:
+def result_id_of(job: Job) -> str:
     """A job that Django did not enqueue, such as that of a schedule, has its job ID as the result ID."""
-    result_id = next((label.removeprefix(ID_LABEL) for label in job.labels or [] if label.startswith(ID_LABEL)), job.job_id)
-    result = result_of_request(task, alias, result_id, job, job.created_at)
+    return next((label.removeprefix(ID_LABEL) for label in job.labels or [] if label.startswith(ID_LABEL)), job.job_id)
+
+
+def result_of_job(task: Task[..., Any], alias: str, job: Job) -> TaskResult[..., Any]:
+    result = result_of_request(task, alias, result_id_of(job), job, job.created_at)
     if job.attempts_used:
         claimed_at = job.claimed_at and _django_time(job.claimed_at)
         # Django counts attempts by this list, and a job has only its latest holder.

@@ -31,13 +31,18 @@ class Options:
     def __init__(self, alias: str, options: dict[str, Any]) -> None:
         self._setting = f"TASKS[{alias!r}]['OPTIONS']"
         self._require_known(options, _NAMES)
+        if "OUTBOX_DATABASE" not in options:
+            raise ImproperlyConfigured(
+                f"{self._setting}: OUTBOX_DATABASE is required. Set it to a database alias, such as 'default', and run agwp-server relay; "
+                "or set it to None to accept that a crash or an unreachable server after a commit loses the task"
+            )
         self._server: str = options.get("SERVER") or os.environ.get("AGWP_SERVER") or "http://127.0.0.1:8080"
         self._client_arguments: dict[str, Any] = {
             "token": os.environ.get("AGWP_TOKEN", "").strip() or None,
             "ca_file": os.environ.get("AGWP_CA_FILE") or None,
             **options.get("CLIENT", {}),
         }
-        self.outbox_database: str | None = options.get("OUTBOX_DATABASE")
+        self.outbox_database: str | None = options["OUTBOX_DATABASE"]
         self.task_modules: list[str] = options.get("TASK_MODULES", [])
         # Django's own backends run a task once, so existing tasks may not be idempotent.
         self.job_defaults: dict[str, Any] = {"max_attempts": 1, **options.get("JOB_DEFAULTS", {})}

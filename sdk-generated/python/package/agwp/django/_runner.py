@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import logging
-import traceback
 from typing import Any
 
 from django.db import connections
@@ -14,21 +12,21 @@ from django.utils import timezone
 from django.utils.json import normalize_json
 from pydantic import ValidationError
 
-from agwp._generated.messages import Job
-from agwp._outcome import Outcome, cut
+from agwp._codec import problems_of
+from agwp._masking import log_failure, traceback_of
+from agwp._outcome import TEXT_CHARS_MAX, Outcome, cut
 from agwp._server_limits import violation
 from agwp._unknown_type import UnknownTypeHandler
-from agwp._worker.claim import ClaimedJob
-from agwp.django._jobs import class_path, result_of_job, update
+from agwp._worker.claim import ClaimedJob, claim_of
+from agwp.django._attempts import Attempts
+from agwp.django._jobs import Payload, aborted, class_path, result_of_job, update
 from agwp.django._task_types import find_task
-from agwp.django.backend import AgwpBackend
-
-_log = logging.getLogger("agwp")
+from agwp.django.backend import AgwpBackend, max_attempts_of
 
 
 class TaskRunner:
     def __init__(self, backend: AgwpBackend) -> None:
-        self._alias = backend.alias
+        self._backend = backend
         self._sender = type(backend)
         self._postpone = UnknownTypeHandler()
 
@@ -39,47 +37,60 @@ class TaskRunner:
         if task is None:
             return self._postpone(job)
         try:
-            result = result_of_job(task, self._alias, job.job)
+            Payload.model_validate(job.payload)
         except ValidationError as invalid:
-            return Outcome.dead("invalid_payload", cut(str(invalid)))
+            return Outcome.dead("invalid_payload", cut(problems_of(invalid, "payload")))
+        backend = task.get_backend()
+        attempts = Attempts(job.job, max_attempts_of(backend if isinstance(backend, AgwpBackend) else self._backend))
+        if not attempts.may_run():
+            return attempts.dead("attempts_exhausted", "The task did not run again, because the previous attempt was interrupted.")
+        result = result_of_job(task, self._backend.alias, job.job)
         # close_old_connections would not do: it keeps a connection that broke while idle, and one whose thread ends after this job.
         connections.close_all()
         try:
-            return self._run(job, result)
+            return self._run(job, result, attempts)
         finally:
             connections.close_all()
 
-    def _run(self, job: ClaimedJob, result: TaskResult[..., Any]) -> Outcome:
+    def _run(self, job: ClaimedJob, result: TaskResult[..., Any], attempts: Attempts) -> Outcome:
         task_started.send_robust(self._sender, task_result=result)
         try:
             context = [TaskContext(task_result=result)] if result.task.takes_context else []
-            value = normalize_json(result.task.call(*context, *result.args, **result.kwargs))
-            outcome = Outcome.passed(result=None if value is None else {"value": value})
-            if problem := violation({}, outcome):
-                raise ValueError(problem)
+            returned = result.task.call(*context, *result.args, **result.kwargs)
         except BaseException as raised:  # noqa: BLE001 - As in Django's own backend, SystemExit also fails only the task.
-            # Called here, because Django's receiver of task_finished logs the current exception.
-            return self._fail(job, result, raised)
+            text = traceback_of(raised)
+            error = TaskError(exception_class_path=class_path(type(raised)), traceback=claim_of(job).mask(text))
+            job.log.write(error.traceback)
+            may_retry = attempts.may_retry(error.exception_class_path)
+            if not may_retry and error.traceback == text:
+                # Django's receiver of task_finished logs the current exception, so there is one only if it contains no secret.
+                self._fail(result, error)
+                return attempts.dead(error.exception_class_path, text)
+            log_failure(f"job {job.id}: the task {result.task.module_path} failed in attempt {result.attempts}", raised, claim_of(job).mask)
+        else:
+            return self._complete(result, returned, attempts)
+        if may_retry:
+            return Outcome.retry(error.exception_class_path, cut(error.traceback[-TEXT_CHARS_MAX:]))
+        self._fail(result, error)
+        return attempts.dead(error.exception_class_path, error.traceback)
+
+    def _complete(self, result: TaskResult[..., Any], returned: object, attempts: Attempts) -> Outcome:
+        try:
+            value = normalize_json(returned)
+            outcome = Outcome.passed(result=None if value is None else {"value": value})
+            problem = violation({}, outcome)
+        except (TypeError, ValueError, RecursionError) as invalid:
+            problem = f"the return value cannot be stored: {invalid}"
+        if problem:
+            self._fail(result, aborted("invalid_result", problem))
+            return attempts.dead("invalid_result", problem)
         update(result, status=TaskResultStatus.SUCCESSFUL, finished_at=timezone.now(), _return_value=value)
         task_finished.send_robust(self._sender, task_result=result)
         return outcome
 
-    def _fail(self, job: ClaimedJob, result: TaskResult[..., Any], raised: BaseException) -> Outcome:
-        error = TaskError(exception_class_path=class_path(type(raised)), traceback="".join(traceback.format_exception(raised)))
-        job.log.write(error.traceback)
-        # Keeps the end of the traceback, which has the exception.
-        message = cut(error.traceback[::-1])[::-1]
-        if _may_retry(job.job, error.exception_class_path):
-            _log.warning("job %s: the task %s failed in attempt %d", job.id, result.task.module_path, result.attempts, exc_info=raised)
-            return Outcome.retry(error.exception_class_path, message)
+    def _fail(self, result: TaskResult[..., Any], error: TaskError) -> None:
         result.errors.append(error)
         update(result, status=TaskResultStatus.FAILED, finished_at=timezone.now())
         # The task may have failed because a connection broke, and receivers may need the database.
         connections.close_all()
         task_finished.send_robust(self._sender, task_result=result)
-        # Not retry: a worker that is shutting down would release the job, which would then run once more than max_attempts allows.
-        return Outcome.dead(error.exception_class_path, message)
-
-
-def _may_retry(job: Job, reason: str) -> bool:
-    return (job.attempts_used or job.attempts) < job.max_attempts and reason not in (job.non_retryable_reasons or "").split(",")

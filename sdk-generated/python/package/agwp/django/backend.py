@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, Callable, TypeVar
 from django.core import checks
 from django.db import connections
 from django.db.models import QuerySet
+from django.db.transaction import TransactionManagementError
 from django.tasks import Task, TaskResult, TaskResultStatus
 from django.tasks.backends.base import BaseTaskBackend
 from django.tasks.exceptions import InvalidTask, TaskResultDoesNotExist
@@ -21,6 +22,7 @@ from agwp._client import Client
 from agwp._errors import AgwpError
 from agwp._generated.messages import EnqueueJobRequest, Job
 from agwp._message import json_of, to_send
+from agwp._transactions import connections_in_transaction, is_test_transaction
 from agwp.django._jobs import ID_LABEL, aborted, ready_result, request_for, result_of_job, result_of_request, update
 from agwp.django._options import Options
 from agwp.django._task_types import find_task, import_tasks, type_of
@@ -35,7 +37,7 @@ _RESULT_ID = re.compile("[0-9a-f]{32}")
 
 
 class AgwpBackend(BaseTaskBackend):
-    """Enqueues tasks as AGWP jobs, which ``manage.py agwp_worker`` runs. Raises ``ImproperlyConfigured`` for an unknown option."""
+    """Enqueues tasks as AGWP jobs, which ``manage.py agwp_worker`` runs. Raises ``ImproperlyConfigured`` for invalid options."""
 
     supports_async_task = True
     supports_defer = True
@@ -69,6 +71,7 @@ class AgwpBackend(BaseTaskBackend):
         if self._options.outbox_database is None:
             _after_commit(partial(self._send, request, result))
         else:
+            _require_no_other_transaction(self._options.outbox_database)
             self._outbox().create(id=result.id, request=json_of(to_send(request)))
             task_enqueued.send(type(self), task_result=result)
         return result
@@ -125,10 +128,25 @@ class AgwpBackend(BaseTaskBackend):
         return task
 
 
+def max_attempts_of(backend: AgwpBackend) -> int | None:
+    limit: int | None = backend._options.job_defaults["max_attempts"]
+    return limit
+
+
+def _require_no_other_transaction(outbox_database: str) -> None:
+    """An outbox row would survive another database's rollback, and a row that waited for its commit could be lost in a crash."""
+    for connection in connections_in_transaction():
+        if connection.alias != outbox_database and not is_test_transaction(connection):
+            raise TransactionManagementError(
+                f"A task with the outbox in the database {outbox_database!r} would survive the rollback of the open transaction of "
+                f"{connection.alias!r}. Use a backend whose OUTBOX_DATABASE is {connection.alias!r}, or enqueue the task in "
+                f"transaction.on_commit(..., using={connection.alias!r})."
+            )
+
+
 def _after_commit(action: Callable[[], None]) -> None:
     """Runs the action when every transaction that is open on this thread has committed, and never if one is rolled back."""
-    connected = (each for each in connections.all(initialized_only=True) if each.connection is not None)
-    pending = {each.alias for each in connected if each.in_atomic_block or not each.get_autocommit()}
+    pending = {each.alias for each in connections_in_transaction()}
 
     def committed(alias: str) -> None:
         pending.remove(alias)
