@@ -28,7 +28,7 @@
       <artifactId>spring-boot-starter</artifactId>
       <version>${spring-boot.version}</version>
     </dependency>
-    <!-- The health indicator and the outbox exist only in applications that have these modules. -->
+    <!-- The health indicator, the outbox and the transaction check exist only in applications that have these modules. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-health</artifactId>
@@ -171,6 +171,18 @@
         <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-jackson</artifactId>
+          <version>${spring-boot.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-reactor</artifactId>
+          <version>${spring-boot.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-tomcat</artifactId>
           <version>${spring-boot.version}</version>
           <scope>test</scope>
         </dependency>

@@ -114,7 +114,7 @@ final class SpringBootSampleTest {
   private void assertExitsAfterFatalError(Process shop) {
     try {
       assertThat(shop.onExit()).succeedsWithin(PATIENCE).extracting(Process::exitValue).isEqualTo(1);
-      assertThat(log).content().contains("stopped and claims no more jobs");
+      assertThat(log).content().containsPattern("ERROR .* worker shop-\\w+ stopped: ");
     } finally {
       shop.destroyForcibly();
     }

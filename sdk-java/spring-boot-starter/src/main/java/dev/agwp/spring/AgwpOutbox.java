@@ -12,8 +12,10 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
@@ -33,10 +35,11 @@ public class AgwpOutbox {
   }
 
   /**
-   * Adds a job that is enqueued only if the current transaction commits.
+   * Adds a job that is enqueued only if the current transaction commits. If that transaction has already finished, as in {@code afterCommit} or a
+   * {@code @TransactionalEventListener}, the job is committed separately.
    *
    * @throws IllegalTransactionStateException if no transaction is active on the outbox's data source
-   * @throws IllegalArgumentException as {@link JobType#request} does
+   * @throws IllegalArgumentException as {@link JobType#outboxJson(Object)} does, for example for a job that the server would reject
    */
   public <P> void enqueue(JobType<P> type, P payload) {
     enqueue(type, payload, request -> {});
@@ -46,6 +49,12 @@ public class AgwpOutbox {
   public <P> void enqueue(JobType<P> type, P payload, Consumer<EnqueueJobRequest> overrides) {
     requireTransaction();
     jdbc.update(INSERT, type.outboxJson(payload, overrides));
+    if (TransactionSynchronizationManager.isSynchronizationActive()) {
+      TransactionSynchronizationManager.registerSynchronization(new LateInsertDetector());
+    } else {
+      // In afterCompletion, the finished transaction still counts as active, but synchronization does not.
+      commitLateInsert();
+    }
   }
 
   /** Like {@link #enqueue(JobType, Object)}. */
@@ -59,14 +68,61 @@ public class AgwpOutbox {
   }
 
   private void requireTransaction() {
-    // In an AFTER_COMMIT event listener, the finished transaction still counts as active, but synchronization does not.
-    if (!TransactionSynchronizationManager.isActualTransactionActive() || !TransactionSynchronizationManager.isSynchronizationActive()) {
+    if (!TransactionSynchronizationManager.isActualTransactionActive()) {
       throw new IllegalTransactionStateException(
           "the outbox requires an active transaction: call it from a @Transactional method, or use AgwpClient to enqueue immediately");
     }
     // Any JdbcTemplate call binds a connection to the current transaction, even if that transaction belongs to another data source.
-    if (!TransactionSynchronizationManager.hasResource(dataSource) || Boolean.TRUE.equals(jdbc.execute(Connection::getAutoCommit))) {
+    // Hibernate's connection is not bound in that way, and returns to auto-commit as soon as its transaction has finished.
+    if (!(TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder holder)
+        || (holder.isSynchronizedWithTransaction() && isAutoCommit())) {
       throw new IllegalTransactionStateException("the current transaction does not use the outbox's DataSource");
+    }
+  }
+
+  private boolean isAutoCommit() {
+    return Boolean.TRUE.equals(jdbc.execute(Connection::getAutoCommit));
+  }
+
+  /** Commits the connection of a finished transaction, which Spring would return to the pool without another commit. */
+  private void commitLateInsert() {
+    if (!TransactionSynchronizationManager.hasResource(dataSource) || isAutoCommit()) {
+      return;
+    }
+    // The finished transaction may be that of another database, nested in an open transaction on this one.
+    if (TransactionSynchronizationManager.getResourceMap().values().stream().filter(ConnectionHolder.class::isInstance).count() > 1) {
+      throw new IllegalTransactionStateException("the outbox cannot commit a job after a transaction has finished while several data sources are in "
+          + "use; enqueue the job before the commit, or with @Transactional(propagation = REQUIRES_NEW)");
+    }
+    jdbc.execute((Connection connection) -> {
+      connection.commit();
+      return true;
+    });
+  }
+
+  /** Spring does not expose whether the current transaction has finished, but the callbacks that follow an insert reveal it. */
+  private final class LateInsertDetector implements TransactionSynchronization {
+    private boolean sawBeforeCompletion;
+    private boolean sawAfterCommit;
+
+    @Override
+    public void beforeCompletion() {
+      sawBeforeCompletion = true;
+    }
+
+    @Override
+    public void afterCommit() {
+      sawAfterCommit = true;
+    }
+
+    @Override
+    public void afterCompletion(int status) {
+      boolean insertedInAfterCommit = status == STATUS_COMMITTED && !sawBeforeCompletion;
+      // A @Transactional method that is called in afterCompletion joins the finished transaction, so its commit does nothing.
+      boolean joinedFinishedTransaction = status == STATUS_UNKNOWN && sawAfterCommit;
+      if (insertedInAfterCommit || joinedFinishedTransaction) {
+        commitLateInsert();
+      }
     }
   }
 

@@ -32,7 +32,7 @@ public record AgwpProperties(
     @DefaultValue("10s") @DurationUnit(ChronoUnit.SECONDS) Duration connectTimeout,
     @DefaultValue("30s") @DurationUnit(ChronoUnit.SECONDS) Duration requestTimeout,
     @DefaultValue("5") int triesMax,
-    boolean idempotentEnqueue,
+    @DefaultValue("true") boolean idempotentEnqueue,
     @DefaultValue WorkerProperties worker) {
 
   /**
@@ -45,8 +45,9 @@ public record AgwpProperties(
    * @param adaptiveBatching Whether to claim jobs ahead and report them in batches while the handlers are quick.
    * @param lease How long a claim lasts without a heartbeat, in whole seconds.
    * @param grace How long running handlers may continue at shutdown before they are interrupted.
-   * @param cleanupTimeout How long shutdown waits for interrupted handlers.
-   * @param exitOnFailure Whether the JVM exits with status 1 after a fatal error of the worker, such as a rejected token.
+   * @param cleanupTimeout How long shutdown waits for interrupted handlers before it abandons them, which is an error. Unlimited by default.
+   * @param exitOnFailure Whether the JVM exits with status 1 after a fatal error of the worker, such as a rejected token. Defaults to true,
+   *     except in a web application or a test.
    */
   public record WorkerProperties(
       @DefaultValue("true") boolean enabled,
@@ -56,6 +57,6 @@ public record AgwpProperties(
       boolean adaptiveBatching,
       @DefaultValue("60s") @DurationUnit(ChronoUnit.SECONDS) Duration lease,
       @DefaultValue("10s") @DurationUnit(ChronoUnit.SECONDS) Duration grace,
-      @DefaultValue("30s") @DurationUnit(ChronoUnit.SECONDS) Duration cleanupTimeout,
-      boolean exitOnFailure) {}
+      @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration cleanupTimeout,
+      @Nullable Boolean exitOnFailure) {}
 }

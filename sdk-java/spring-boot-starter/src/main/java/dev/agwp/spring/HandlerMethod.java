@@ -10,11 +10,10 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
@@ -47,12 +46,13 @@ final class HandlerMethod {
     int modifiers = method.getModifiers();
     require(!Modifier.isPrivate(modifiers) && !Modifier.isStatic(modifiers), "must not be private or static");
     require(!Modifier.isFinal(modifiers) || !AopUtils.isCglibProxy(bean), "must not be final, because its bean has a proxy");
+    require(!AsynchronousTypes.includes(ResolvableType.forMethodReturnType(method, beanClass).toClass())
+        && !KotlinDetector.isSuspendingFunction(method) && !AnnotatedElementUtils.hasAnnotation(method, Async.class)
+        && !AnnotatedElementUtils.hasAnnotation(beanClass, Async.class),
+        "must finish its work before it returns, so it cannot be @Async, suspend, or return a future or a reactive type");
     Class<?>[] parameters = method.getParameterTypes();
     require((parameters.length == 1 || (parameters.length == 2 && parameters[1] == ClaimedJob.class)) && parameters[0] != ClaimedJob.class,
         "must take the payload, optionally followed by a ClaimedJob");
-    require(!Future.class.isAssignableFrom(method.getReturnType()) && !CompletionStage.class.isAssignableFrom(method.getReturnType())
-        && !AnnotatedElementUtils.hasAnnotation(method, Async.class) && !AnnotatedElementUtils.hasAnnotation(beanClass, Async.class),
-        "must finish its work before it returns, so it cannot be @Async or return a future");
   }
 
   /** Registers this method for a job type from {@link #selectJobType}. */
@@ -89,7 +89,11 @@ final class HandlerMethod {
 
   private @Nullable Object invoke(Object payload, ClaimedJob job) throws Exception {
     try {
-      return method.getParameterCount() == 1 ? invocable.invoke(bean, payload) : invocable.invoke(bean, payload, job);
+      Object returned = method.getParameterCount() == 1 ? invocable.invoke(bean, payload) : invocable.invoke(bean, payload, job);
+      if (returned != null && AsynchronousTypes.includes(returned.getClass())) {
+        throw new IllegalStateException(this + " returned a " + returned.getClass().getName() + "; it must finish its work and return the result");
+      }
+      return returned;
     } catch (InvocationTargetException wrapper) {
       ReflectionUtils.rethrowException(wrapper.getTargetException());
       throw wrapper;

@@ -1,5 +1,6 @@
 package dev.agwp.spring;
 
+import dev.agwp.sdk.AbandonedHandlerException;
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.JobRouter;
 import dev.agwp.sdk.Worker;
@@ -21,14 +22,17 @@ final class WorkerLifecycle implements SmartLifecycle {
   private final WorkerListener listener;
   private final WorkerProperties properties;
   private final String label;
+  private final boolean exitOnFailure;
   private volatile @Nullable Worker worker;
   private volatile @Nullable Throwable failure;
 
-  WorkerLifecycle(AgwpClient client, JobRouter router, WorkerListener listener, WorkerProperties properties, String applicationName) {
+  WorkerLifecycle(AgwpClient client, JobRouter router, WorkerListener listener, WorkerProperties properties, String applicationName,
+      boolean exitOnFailure) {
     this.client = client;
     this.router = router;
     this.listener = listener;
     this.properties = properties;
+    this.exitOnFailure = exitOnFailure;
     label = properties.label() != null
         ? properties.label()
         : "%.100s-%.8s".formatted(applicationName.replaceAll("[^A-Za-z0-9._:/@-]", "-"), UUID.randomUUID());
@@ -41,8 +45,10 @@ final class WorkerLifecycle implements SmartLifecycle {
       return;
     }
     Worker.Builder builder = Worker.builder(client, label, queues).concurrency(properties.concurrency())
-        .leaseSeconds(Math.toIntExact(properties.lease().toSeconds())).grace(properties.grace()).cleanupTimeout(properties.cleanupTimeout())
-        .listener(listener);
+        .leaseSeconds(Math.toIntExact(properties.lease().toSeconds())).grace(properties.grace()).listener(listener);
+    if (properties.cleanupTimeout() != null) {
+      builder.cleanupTimeout(properties.cleanupTimeout());
+    }
     Worker started = (properties.adaptiveBatching() ? builder.adaptiveBatching() : builder).handler(router);
     failure = null;
     worker = started;
@@ -63,14 +69,14 @@ final class WorkerLifecycle implements SmartLifecycle {
     return properties.queues().isEmpty() ? router.queues() : properties.queues();
   }
 
+  /** The worker has already logged the error. */
   private void onFailure(Worker failed, Throwable error) {
-    if (!failed.equals(worker)) {
-      LOG.debug("AGWP worker {} failed during shutdown", label, error);
+    boolean stopping = !failed.equals(worker);
+    if (stopping && !(error instanceof AbandonedHandlerException)) {
       return;
     }
-    LOG.error("AGWP worker {} stopped and claims no more jobs", label, error);
     failure = error;
-    if (properties.exitOnFailure()) {
+    if (exitOnFailure) {
       // Spring Boot's shutdown hook closes the context, which drains the running handlers.
       System.exit(1);
     }

@@ -42,6 +42,11 @@ final class ConfigurationTest {
   }
 
   @Test
+  void shutdown_has_no_cleanup_timeout_by_default() {
+    recording.run(context -> assertThat(context.getBean(AgwpProperties.class).worker().cleanupTimeout()).isNull());
+  }
+
+  @Test
   void token_over_plain_http_is_opt_in() {
     ApplicationContextRunner remote = runner.withPropertyValues("agwp.server=http://agwp.example", "agwp.token=secret");
 
@@ -71,9 +76,11 @@ final class ConfigurationTest {
   }
 
   @Test
-  void health_and_jdbc_are_optional() {
-    recording.withClassLoader(new FilteredClassLoader("org.springframework.boot.health", "org.springframework.jdbc"))
-        .run(context -> assertThat(context).hasNotFailed().doesNotHaveBean("agwpHealthIndicator").doesNotHaveBean("agwpOutbox"));
+  void health_jdbc_and_transactions_are_optional() {
+    recording
+        .withClassLoader(new FilteredClassLoader("org.springframework.boot.health", "org.springframework.jdbc", "org.springframework.transaction"))
+        .run(context -> assertThat(context).hasNotFailed().doesNotHaveBean("agwpHealthIndicator").doesNotHaveBean("agwpOutbox")
+            .doesNotHaveBean("agwpStepTransactionCheck"));
     recording.withPropertyValues("management.health.agwp.enabled=false").run(context -> assertThat(context).doesNotHaveBean("agwpHealthIndicator"));
   }
 

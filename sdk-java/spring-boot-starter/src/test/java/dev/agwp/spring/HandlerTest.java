@@ -1,6 +1,7 @@
 package dev.agwp.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.agwp.sdk.AgwpClient;
@@ -16,6 +17,8 @@ import dev.agwp.sdk.TestJob;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
+import java.util.concurrent.SubmissionPublisher;
 import java.util.function.Function;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Test;
@@ -23,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.reactivestreams.Publisher;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -30,6 +34,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.annotation.Order;
 import org.springframework.scheduling.annotation.Async;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 final class HandlerTest {
   record Greeting(String name) {}
@@ -209,6 +215,58 @@ final class HandlerTest {
     }
   }
 
+  static class ReturnsFlowPublisher {
+    @AgwpHandler
+    Flow.Publisher<String> run(Greeting greeting) {
+      return subscriber -> {};
+    }
+  }
+
+  abstract static class Returns<R> {
+    private final R value;
+
+    Returns(R value) {
+      this.value = value;
+    }
+
+    @AgwpHandler
+    R run(Greeting greeting) {
+      return value;
+    }
+  }
+
+  static class ReturnsPublisher extends Returns<Publisher<String>> {
+    ReturnsPublisher() {
+      super(Flux.empty());
+    }
+  }
+
+  static class ReturnsMono extends Returns<Mono<String>> {
+    ReturnsMono() {
+      super(Mono.empty());
+    }
+  }
+
+  static class ReturnsObject extends Returns<Object> {
+    ReturnsObject(Object value) {
+      super(value);
+    }
+  }
+
+  static List<Object> asynchronousValues() {
+    return List.of(Mono.empty(), Flux.just("a"), new SubmissionPublisher<String>(), new CompletableFuture<String>());
+  }
+
+  @ParameterizedTest
+  @MethodSource("asynchronousValues")
+  void asynchronous_value_returned_as_an_object_fails_the_attempt(Object value) {
+    String message = "@AgwpHandler ReturnsObject.run returned a " + value.getClass().getName() + "; it must finish its work and return the result";
+
+    runner.withBean(ReturnsObject.class, () -> new ReturnsObject(value))
+        .run(context -> assertThatIllegalStateException()
+            .isThrownBy(() -> context.getBean(JobRouter.class).run(TestJob.of(GREET.request(new Greeting("Ada"))).claimed())).withMessage(message));
+  }
+
   static class Asynchronous {
     @AgwpHandler
     @Async
@@ -257,7 +315,7 @@ final class HandlerTest {
 
   static List<Arguments> invalidHandlers() {
     String types = "; the job types are [greet (Greeting), note (Note), memo (Note), unknown (?), add (Sum)]";
-    String synchronous = " must finish its work before it returns, so it cannot be @Async or return a future";
+    String synchronous = " must finish its work before it returns, so it cannot be @Async, suspend, or return a future or a reactive type";
     return List.of(
         arguments(new NoPayload(), "NoPayload.run must take the payload, optionally followed by a ClaimedJob"),
         arguments(new ExtraParameter(), "ExtraParameter.run must take the payload, optionally followed by a ClaimedJob"),
@@ -266,6 +324,9 @@ final class HandlerTest {
         arguments(proxy(new NotInInterface(), false),
             "NotInInterface.greet must be declared in an interface of its bean, because the bean has a JDK proxy"),
         arguments(new ReturnsFuture(), "ReturnsFuture.run" + synchronous),
+        arguments(new ReturnsFlowPublisher(), "ReturnsFlowPublisher.run" + synchronous),
+        arguments(new ReturnsPublisher(), "ReturnsPublisher.run" + synchronous),
+        arguments(new ReturnsMono(), "ReturnsMono.run" + synchronous),
         arguments(new Asynchronous(), "Asynchronous.run" + synchronous),
         arguments(new NoJobType(), "NoJobType.run needs a JobType bean with the payload java.lang.String" + types),
         arguments(new WrongName(), "WrongName.run needs a JobType bean named great" + types),

@@ -12,14 +12,16 @@ import dev.agwp.sdk.TestJob;
 import dev.agwp.testing.CiTier;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -37,7 +39,9 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -96,13 +100,7 @@ final class OutboxTest {
   @ParameterizedTest
   @ValueSource(classes = {JdbcTransactionManager.class, JpaTransactionManager.class})
   void row_commits_and_rolls_back_with_a_transactional_handler(Class<?> manager) {
-    Class<?> transactions =
-        manager == JpaTransactionManager.class ? HibernateJpaAutoConfiguration.class : DataSourceTransactionManagerAutoConfiguration.class;
-    new ApplicationContextRunner()
-        .withConfiguration(
-            AutoConfigurations.of(AgwpAutoConfiguration.class, DataSourceAutoConfiguration.class, TransactionAutoConfiguration.class, transactions))
-        .withPropertyValues("agwp.worker.enabled=false", "spring.datasource.url=" + postgres.getJdbcUrl("postgres", "postgres"))
-        .withBean(RecordingClient.class).withUserConfiguration(Shop.class).run(context -> {
+    application(manager).run(context -> {
           JobRouter router = context.getBean(JobRouter.class);
           assertThat(context.getBean(PlatformTransactionManager.class)).isInstanceOf(manager);
 
@@ -112,6 +110,16 @@ final class OutboxTest {
           assertThat(TestJob.of(PLACE.request(ORDER)).run(router)).isEqualTo(Outcome.passed(null));
           assertThat(rows()).containsExactly(SHIP.outboxJson(ORDER, job -> job.priority(9)));
         });
+  }
+
+  private static ApplicationContextRunner application(Class<?> manager) {
+    Class<?> transactions =
+        manager == JpaTransactionManager.class ? HibernateJpaAutoConfiguration.class : DataSourceTransactionManagerAutoConfiguration.class;
+    return new ApplicationContextRunner()
+        .withConfiguration(
+            AutoConfigurations.of(AgwpAutoConfiguration.class, DataSourceAutoConfiguration.class, TransactionAutoConfiguration.class, transactions))
+        .withPropertyValues("agwp.worker.enabled=false", "spring.datasource.url=" + postgres.getJdbcUrl("postgres", "postgres"))
+        .withBean(RecordingClient.class).withUserConfiguration(Shop.class);
   }
 
   @Test
@@ -128,21 +136,78 @@ final class OutboxTest {
     assertRejected(NO_TRANSACTION);
   }
 
-  @Test
-  void rejects_a_call_after_the_commit() {
-    List<String> errors = new ArrayList<>();
-    transaction.executeWithoutResult(status -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-      @Override
-      public void afterCompletion(int completion) {
-        try {
-          outbox.enqueue(SHIP, ORDER);
-        } catch (IllegalTransactionStateException rejected) {
-          errors.add(rejected.getMessage());
-        }
-      }
-    }));
+  static class Listener {
+    @TransactionalEventListener
+    void committed(Runnable action) {
+      action.run();
+    }
+  }
 
-    assertThat(errors).containsExactly(NO_TRANSACTION);
+  @ParameterizedTest
+  @CsvSource({"false, true", "false, false", "true, true", "true, false"})
+  void stores_a_job_that_is_enqueued_after_the_commit(boolean jpa, boolean autoCommit) {
+    application(jpa ? JpaTransactionManager.class : JdbcTransactionManager.class).withUserConfiguration(Listener.class)
+        .withPropertyValues("spring.datasource.hikari.auto-commit=" + autoCommit).run(context -> {
+          TransactionTemplate template = context.getBean(TransactionTemplate.class);
+          Runnable direct = () -> context.getBean(AgwpOutbox.class).enqueue(SHIP, ORDER);
+          Runnable joining = () -> template.executeWithoutResult(status -> direct.run());
+          Map<String, Consumer<Runnable>> callbacks = Map.of("afterCommit", OutboxTest::runAfterCommit, "listener", context::publishEvent);
+
+          callbacks.forEach((name, callback) -> Map.of("direct", direct, "joining", joining).forEach((call, action) -> {
+            clearOutbox();
+            template.executeWithoutResult(status -> callback.accept(action));
+
+            assertThat(rows()).as("%s call in %s", call, name).containsExactly(SHIP.outboxJson(ORDER));
+          }));
+        });
+  }
+
+  @Test
+  void new_transaction_after_the_commit_still_rolls_back_its_job() {
+    TransactionTemplate separate = new TransactionTemplate(new JdbcTransactionManager(database));
+    separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+
+    transaction.executeWithoutResult(outer -> runAfterCommit(() -> separate.executeWithoutResult(inner -> {
+      outbox.enqueue(SHIP, ORDER);
+      inner.setRollbackOnly();
+    })));
+
+    assertThat(rows()).isEmpty();
+  }
+
+  @Test
+  void commit_of_another_data_source_does_not_commit_the_open_transaction() {
+    TransactionTemplate other = new TransactionTemplate(new JdbcTransactionManager(postgres.getTemplateDatabase()));
+
+    transaction.executeWithoutResult(outer -> {
+      other.executeWithoutResult(inner -> runAfterCommit(() -> outbox.enqueue(SHIP, ORDER)));
+      outer.setRollbackOnly();
+    });
+
+    assertThat(rows()).isEmpty();
+  }
+
+  private static void runAfterCommit(Runnable action) {
+    TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+      @Override
+      public void afterCommit() {
+        action.run();
+      }
+    });
+  }
+
+  record Note(String text) {}
+
+  @Test
+  void job_that_the_server_would_reject_rolls_back_the_transaction() {
+    for (String text : List.of("a\0b", "x".repeat(300_000))) {
+      assertThatThrownBy(() -> transaction.executeWithoutResult(status -> {
+        outbox.enqueue(SHIP, ORDER);
+        outbox.enqueue(JobType.of("orders", Note.class).named("note"), new Note(text));
+      })).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    assertThat(rows()).isEmpty();
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.agwp.sdk.JobType;
 import dev.agwp.sdk.JobTypeWithResult;
 import dev.agwp.sdk.WorkerListener;
 import dev.agwp.sdk.model.Job;
+import dev.agwp.sdk.testing.FaultProxy;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.sdk.testing.TestServer;
 import dev.agwp.testing.CiTier;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -118,6 +121,17 @@ final class WorkerLifecycleTest {
     assertThat(released).isCompleted();
     assertThat(SERVER.client().getJob(released.join().getJobId()).getState()).isEqualTo("queued");
     SERVER.client().cancelJob(released.join().getJobId());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"agwp.tries-max=5, true", "agwp.idempotent-enqueue=false, false"})
+  void enqueue_has_a_request_id_by_default(String property, boolean hasRequestId) throws Exception {
+    try (FaultProxy proxy = new FaultProxy(SERVER.uri())) {
+      runner.withPropertyValues("agwp.server=" + proxy.uri(), "agwp.worker.enabled=false", property)
+          .run(context -> context.getBean(AgwpClient.class).enqueue(JobType.of("unhandled", Task.class), new Task(false)));
+
+      assertThat(proxy.seen().stream().anyMatch(request -> request.body().contains("\"request_id\""))).isEqualTo(hasRequestId);
+    }
   }
 
   @Test
