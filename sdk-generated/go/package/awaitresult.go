@@ -19,7 +19,7 @@ func (t JobTypeWithResult[P, R]) AwaitResult(ctx context.Context, client *Client
 // ResultOf decodes the result of a passed job, such as one from [ClaimedJob.Children]. Otherwise it returns an [UnfinishedError], a
 // [NotPassedError] or an [InvalidResultError].
 //
-// Unlike a payload, a result must have every field of R, except those that are tagged omitempty or omitzero or that can be nil. Unknown
+// Like a payload, a result must have every field of R, except those that are tagged omitempty or omitzero or that can be nil. Unknown
 // fields are ignored, unless an object has no other values. A job without a result is valid only if R can be nil.
 func (t JobTypeWithResult[P, R]) ResultOf(job *Job) (none R, err error) {
 	switch actual := orEmpty(job.Type); {
@@ -89,7 +89,7 @@ func afterColon(detail *string) string {
 type InvalidResultError struct {
 	// Job is the job, with its stored result.
 	Job *Job
-	// Err describes the problem, and wraps the decoder's error if there is one.
+	// Err describes the problem.
 	Err error
 }
 

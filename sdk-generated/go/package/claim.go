@@ -14,6 +14,8 @@ import (
 
 const heartbeatAgainMin = 200 * time.Millisecond
 
+var errHandlerReturned = errors.New("agwp: the handler has already returned")
+
 // ClaimedJob is a job that this worker holds. Goroutines may share it.
 type ClaimedJob struct {
 	claim *claim
@@ -100,10 +102,9 @@ type claim struct {
 	stopHandler context.CancelCauseFunc
 	log         *logUploader
 	// deadline is zero and timeout is nil if the job has no timeout.
-	deadline time.Time
-	timeout  *time.Timer
-	// typeStrict is set when a router passes the job to the handler of a strict job type.
-	typeStrict  atomic.Bool
+	deadline    time.Time
+	timeout     *time.Timer
+	secrets     *secrets
 	unreachable *throttle
 	steps       *steps
 	// mayBeReleased is set while a step that waits for children is being saved.
@@ -180,14 +181,14 @@ func (c *claim) errUnlessHeld() error {
 	c.mutex.Lock()
 	defer c.mutex.Unlock()
 	switch {
-	case c.state == claimHeld:
+	case c.state == claimHeld && !c.steps.closed.Load():
 		return nil
 	case c.waiting:
 		return ErrWaitingForChildren
 	case c.state == claimLost:
 		return fmt.Errorf("%w: %s", ErrClaimLost, c.whyLost)
 	}
-	return errors.New("agwp: the handler has already returned")
+	return errHandlerReturned
 }
 
 func (c *claim) progress(percent int32, message string) {
@@ -224,6 +225,7 @@ func (c *claim) end() {
 		c.timeout.Stop()
 	}
 	c.log.abort()
+	c.steps.end(errHandlerReturned)
 	c.heartbeats.forget(c)
 }
 
@@ -342,5 +344,6 @@ func (c *claim) stop(why string, cause error) {
 		c.waiting = cause == ErrWaitingForChildren
 		c.log.abort()
 		c.stopHandler(cause)
+		c.steps.end(cause)
 	}
 }

@@ -61,7 +61,8 @@ func WithTriesMax(tries int) ClientOption {
 // NewClient makes a client of the server at an http or https URL such as http://127.0.0.1:8080. It fails when the URL is not one, or an
 // option is out of its range.
 func NewClient(server string, options ...ClientOption) (*Client, error) {
-	return newClient(server, clientOptions{requestTimeout: 30 * time.Second, connectTimeout: 10 * time.Second, triesMax: 5}, options)
+	defaults := clientOptions{requestTimeout: 30 * time.Second, connectTimeout: 10 * time.Second, triesMax: 5, idempotentEnqueue: true}
+	return newClient(server, defaults, options)
 }
 
 // With makes a client that differs from this one in the options, for one call or for many. The two share their connections unless the

@@ -55,7 +55,7 @@ func Test_the_largest_counters_survive(t *testing.T) {
 
 func Test_what_is_not_given_is_not_sent(t *testing.T) {
 	got := aStub(t, answers(200, `{"job_id":"j1","queue":"q","jobs":[]}`))
-	client := aClient(t, got.address)
+	client := aClient(t, got.address, agwp.WithoutIdempotentEnqueue())
 	ctx := context.Background()
 
 	must(client.EnqueueJob(ctx, agwp.EnqueueJobRequest{Queue: "q"}))(t)
@@ -161,7 +161,7 @@ func Test_calls_are_repeated_only_where_that_can_do_no_harm(t *testing.T) {
 			t.Parallel()
 			for _, fault := range faults {
 				s := aStub(t, fault.answer)
-				if operation.call(aClient(t, s.address, agwp.WithTriesMax(2))) == nil {
+				if operation.call(aClient(t, s.address, agwp.WithTriesMax(2), agwp.WithoutIdempotentEnqueue())) == nil {
 					t.Errorf("%s was no error", fault.name)
 				}
 				equal(t, "tries at "+fault.name, len(s.all()), fault.tries(operation.safely))
@@ -299,7 +299,8 @@ func Test_an_answer_that_is_not_of_the_contract_is_no_answer(t *testing.T) {
 
 func Test_markup_in_a_payload_is_sent_as_it_is(t *testing.T) {
 	s := aStub(t, answers(200, minimalJob))
-	must(aClient(t, s.address).EnqueueJob(context.Background(), agwp.EnqueueJobRequest{Queue: "q", Payload: agwp.Object{"a": "<&>"}}))(t)
+	client := aClient(t, s.address, agwp.WithoutIdempotentEnqueue())
+	must(client.EnqueueJob(context.Background(), agwp.EnqueueJobRequest{Queue: "q", Payload: agwp.Object{"a": "<&>"}}))(t)
 	equal(t, "sent", s.all()[0].body, `{"queue":"q","payload":{"a":"<&>"}}`)
 }
 

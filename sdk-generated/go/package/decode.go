@@ -13,15 +13,10 @@ import (
 // Decode stores the object in what into points to, by the rules of [json.Unmarshal]. A number in an interface value is a float64 if that is
 // exact or is encoded with the same digits, and otherwise a [json.Number].
 func (o Object) Decode(into any) error {
-	return decodeExactly(o, into, false)
+	return decodeValue(map[string]any(o), into, false)
 }
 
-// decodeExactly is json.Unmarshal, except that a number in an interface value is a json.Number if a float64 would round it.
-func decodeExactly(object Object, into any, strict bool) error {
-	return decodeValue(map[string]any(object), into, strict)
-}
-
-// decodeValue is decodeExactly for any member of an [Object].
+// decodeValue is json.Unmarshal, except that a number in an interface value is a json.Number if a float64 would round it.
 func decodeValue(value, into any, strict bool) error {
 	data, err := json.Marshal(value)
 	if err != nil {

@@ -7,9 +7,15 @@ import (
 )
 
 // WithIdempotentEnqueue gives each enqueued job a random RequestId, unless the job has one, and therefore retries an enqueue after a lost
-// response.
+// response. This is the default.
 func WithIdempotentEnqueue() ClientOption {
 	return func(options *clientOptions) { options.idempotentEnqueue = true }
+}
+
+// WithoutIdempotentEnqueue generates no RequestId. After a lost response, an enqueue is then retried only if every job has a RequestId, or
+// every job has a UniqueKey.
+func WithoutIdempotentEnqueue() ClientOption {
+	return func(options *clientOptions) { options.idempotentEnqueue = false }
 }
 
 // jobsIn returns the jobs that a request enqueues.

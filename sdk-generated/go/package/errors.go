@@ -122,6 +122,12 @@ func mayPass(err error) bool {
 		failed.Reason == ReasonSlowBody
 }
 
+// withoutValue returns the message of a rejection up to the value that it quotes.
+func withoutValue(rejection error) string {
+	message, _, _ := strings.Cut(rejection.Error(), ", got ")
+	return message
+}
+
 // retryAfter is the time that the server asked for; 0 where it did not.
 func retryAfter(err error) time.Duration {
 	var refused *Error

@@ -33,8 +33,9 @@ func Test_a_request_declares_the_contract_version(t *testing.T) {
 
 func Test_ignored_fields_cause_an_error_with_the_result_and_no_retry(t *testing.T) {
 	s := aStub(t, ignoring("priority, request_id", claimedJobJSON))
+	client := aClient(t, s.address, agwp.WithoutIdempotentEnqueue())
 
-	_, err := aClient(t, s.address).EnqueueJob(context.Background(), agwp.EnqueueJobRequest{Queue: "q", RequestId: agwp.Ptr("mine")})
+	_, err := client.EnqueueJob(context.Background(), agwp.EnqueueJobRequest{Queue: "q", RequestId: agwp.Ptr("mine")})
 
 	var ignored *agwp.IgnoredFieldsError
 	if !errors.As(err, &ignored) {
@@ -51,7 +52,7 @@ func Test_ignored_fields_cause_an_error_with_the_result_and_no_retry(t *testing.
 func Test_an_ignored_request_id_that_the_client_generated_causes_no_error(t *testing.T) {
 	s := aStub(t, ignoring("jobs[0].request_id", `{"jobs":[`+claimedJobJSON+`]}`))
 
-	_, err := aClient(t, s.address, agwp.WithIdempotentEnqueue()).EnqueueJobs(context.Background(), []agwp.EnqueueJobRequest{{Queue: "q"}})
+	_, err := aClient(t, s.address).EnqueueJobs(context.Background(), []agwp.EnqueueJobRequest{{Queue: "q"}})
 
 	equal(t, "error", err, nil)
 }

@@ -22,9 +22,11 @@ type JobType[P any] struct {
 	Name string
 	// Defaults holds the default fields of each job. Its Queue, Payload and Type must be unset.
 	Defaults EnqueueJobRequest
-	// Strict rejects a payload that a handler would not receive as it was sent, such as one with a value in an unexported field. Otherwise,
-	// the first such payload causes a warning. agwptest.Run is strict for the handler of a strict type too.
+	// Strict has no effect, because a job type is strict unless Lenient is set.
 	Strict bool
+	// Lenient accepts a payload that a handler would not receive as it was sent, such as one with a value in an unexported field. The first
+	// such payload causes a warning. Handlers decode payloads by the same rules either way.
+	Lenient bool
 }
 
 // Enqueue enqueues one job. It returns the errors of [JobType.Request] and [Client.EnqueueJob].
@@ -36,38 +38,21 @@ func (t JobType[P]) Enqueue(ctx context.Context, client *Client, payload P, over
 	return client.EnqueueJob(ctx, request)
 }
 
-// OutboxJSON returns the JSON for the request column of an outbox row, which agwp-server relay enqueues after your transaction commits.
-// The arguments and errors are those of [JobType.Request].
-func (t JobType[P]) OutboxJSON(payload P, overrides ...EnqueueJobRequest) (string, error) {
-	request, err := t.Request(payload, overrides...)
-	if err == nil {
-		err = checkKeys(request)
-	}
-	if err != nil {
-		return "", err
-	}
-	data, err := marshal(request)
-	return string(data), err
-}
-
 // Request builds the request for one job, for example for a batch in [Client.EnqueueJobs]. Each non-nil field of an override replaces the
-// default. It returns an error if the payload does not encode as a JSON object, if the type is strict and the payload would not arrive as
-// sent, if the type's Name is invalid, or if the defaults or an override set Queue, Payload or Type.
+// default. It returns an error if the payload does not encode as a JSON object, if it would not arrive as sent and the type is not
+// lenient, if the type's Name is invalid, or if the defaults or an override set Queue, Payload or Type.
 func (t JobType[P]) Request(payload P, overrides ...EnqueueJobRequest) (EnqueueJobRequest, error) {
 	if err := t.checkName(); err != nil {
 		return EnqueueJobRequest{}, err
 	}
-	request := EnqueueJobRequest{Queue: t.Queue, Type: orAbsent(t.Name)}
-	data, err := marshal(payload)
+	encoded, err := encodeObject(payload)
 	if err != nil {
 		return EnqueueJobRequest{}, fmt.Errorf("agwp: cannot encode the payload for queue %q: %w", t.Queue, err)
 	}
-	if request.Payload.UnmarshalJSON(data) != nil || request.Payload == nil {
-		return EnqueueJobRequest{}, fmt.Errorf("agwp: the payload for queue %q must encode as a JSON object, but this %T does not", t.Queue, payload)
-	}
-	if err := (roundTrip[P]{"payload", t.route()}).check(payload, request.Payload, t.Strict); err != nil {
+	if err := (roundTrip[P]{"payload", t.route()}).check(payload, encoded, !t.Lenient); err != nil {
 		return EnqueueJobRequest{}, err
 	}
+	request := EnqueueJobRequest{Queue: t.Queue, Type: orAbsent(t.Name), Payload: encoded}
 	merged := reflect.ValueOf(&request).Elem()
 	for _, fields := range append([]EnqueueJobRequest{t.Defaults}, overrides...) {
 		if fields.Queue != "" || fields.Payload != nil {

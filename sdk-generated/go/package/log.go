@@ -21,7 +21,7 @@ const (
 	logFinalPeriod = time.Second
 	logRetryPause  = time.Second
 
-	// The flush and the upload of the end together fit in the 30 seconds that a closing worker waits.
+	// The flush and the upload of the end together fit in the 30 seconds that a closing worker waits for reports.
 	logFlushMax = 20 * time.Second
 	logStallMax = 5 * time.Second
 	logEndBytes = 32 << 10

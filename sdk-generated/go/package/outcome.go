@@ -1,10 +1,12 @@
 package agwp
 
 import (
+	"errors"
 	"fmt"
 	"log/slog"
 	"math"
 	"reflect"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf16"
@@ -199,13 +201,17 @@ func (p postponement) report() (*CompleteJobRequest, *FailJobRequest, *ReleaseJo
 	return nil, nil, &ReleaseJobRequest{DelaySeconds: &p.delaySeconds}
 }
 
-// inPlaceOf is what is reported when the server has refused an outcome. A job that was to end dead is not tried again for that.
-func inPlaceOf(outcome Outcome, refusal error) Outcome {
-	why := cut("the outcome was refused: " + refusal.Error())
-	if _, failure, _ := outcome.report(); failure != nil && failure.Terminal != nil {
-		return Dead("outcome_refused", why)
+// inPlaceOf is what is reported when the server has rejected an outcome. Only a retry stays one: after a completion, the work is done.
+func inPlaceOf(outcome Outcome, refusal error, secrets *secrets) Outcome {
+	var rejection *Error
+	if errors.As(refusal, &rejection) && slices.ContainsFunc(rejection.FieldErrors, func(each FieldError) bool { return each.Field == "result" }) {
+		return Dead(reasonInvalidResult, cut("the server rejected the result: "+withoutValue(refusal)))
 	}
-	return Retry("outcome_refused", why)
+	why := cut(secrets.mask("the outcome was refused: " + refusal.Error()))
+	if isRetry(outcome) {
+		return Retry("outcome_refused", why)
+	}
+	return Dead("outcome_refused", why)
 }
 
 func isRetry(outcome Outcome) bool {

@@ -73,8 +73,8 @@ func (r *reports) report(ctx context.Context, c *claim, outcome *Outcome, next *
 		return reportUnknown, nil
 	}
 	// The outcome itself was refused, for example a summary that is too long. Silence would leave the job to its lease.
-	slog.Warn("agwp: the outcome was refused", "job_id", c.job.JobId, "error", refused)
-	*outcome = inPlaceOf(*outcome, refused)
+	*outcome = inPlaceOf(*outcome, refused, c.secrets)
+	slog.Warn("agwp: the outcome was refused", "job_id", c.job.JobId, "error", (*outcome).Text())
 	if result, answer, refused = r.send(ctx, c, *outcome, next); refused == nil {
 		return result, answer
 	}

@@ -19,7 +19,8 @@ func Returning[R, P any](jobType JobType[P]) JobTypeWithResult[P, R] {
 }
 
 // Passed returns a passed outcome with a typed result, to which a handler can add an attestation. The summary may be empty. It returns an
-// error if [JobTypeWithResult.ResultOf] would not return an equal value, for example because of a value in an unexported field.
+// error if [JobTypeWithResult.ResultOf] would not return an equal value, for example because of a value in an unexported field. If the
+// handler returns that error, the job becomes dead with the reason invalid_result.
 func (t JobTypeWithResult[P, R]) Passed(summary string, result R) (Verdict, error) {
 	encoded, err := encodeResult(result)
 	if err != nil {
@@ -47,19 +48,21 @@ func (t JobTypeWithResult[P, R]) receive(encoded Object) (R, error) {
 }
 
 func (t JobTypeWithResult[P, R]) changedResult(problem string) error {
-	return fmt.Errorf("agwp: the result for queue %s would not arrive as sent: %s", t.Queue, problem)
+	return unstorableResultError{fmt.Errorf("agwp: the result for queue %s would not arrive as sent: %s", t.Queue, problem)}
 }
 
-// HandleResult is [Handle] for a handler that returns the declared result. If the result would not arrive as sent, the attempt fails with
-// the reason handler_failed.
+// HandleResult is [Handle] for a handler that returns the declared result. If the result would not arrive as sent, the job becomes dead with
+// the reason invalid_result.
 func HandleResult[P, R any](router *Router, jobType JobTypeWithResult[P, R], handler func(context.Context, *ClaimedJob, P) (R, error)) {
+	mustBeDecodable[R](jobType.Queue, "result")
 	register(router, jobType.JobType, handler, func(result R) (Outcome, error) { return jobType.Passed("", result) })
 }
 
 // HandleOutcome is [HandleResult] for a handler that returns an [Outcome], for example to attach an attestation or to postpone the job. Build
-// a passed outcome with [JobTypeWithResult.Passed]. If a passed outcome's result does not decode as R, the attempt fails with the reason
-// handler_failed.
+// a passed outcome with [JobTypeWithResult.Passed]. If a passed outcome's result does not decode as R, the job becomes dead with the reason
+// invalid_result.
 func HandleOutcome[P, R any](router *Router, jobType JobTypeWithResult[P, R], handler func(context.Context, *ClaimedJob, P) (Outcome, error)) {
+	mustBeDecodable[R](jobType.Queue, "result")
 	register(router, jobType.JobType, handler, func(outcome Outcome) (Outcome, error) {
 		if outcome == nil || outcome.Word() != string(JobOutcomePassed) {
 			return outcome, nil

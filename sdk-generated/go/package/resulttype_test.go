@@ -68,10 +68,10 @@ func TestResultsOfTheDeclaredShapeDecode(t *testing.T) {
 func TestResultsOfAnotherShapeAreErrorsNotZeroValues(t *testing.T) {
 	wantInvalidResult[int](t, `null`, "there is no result")
 	wantInvalidResult[optionalFields](t, `null`, "there is no result")
-	wantInvalidResult[int](t, `{"value": null}`, "json: cannot unmarshal object")
-	wantInvalidResult[int](t, `{"value": 1, "other": 2}`, "json: cannot unmarshal object")
-	wantInvalidResult[int](t, `{"value": 1.5}`, "json: cannot unmarshal number")
-	wantInvalidResult[division](t, `{"value": 14}`, "json: cannot unmarshal number")
+	wantInvalidResult[int](t, `{"value": null}`, "result is not a valid int")
+	wantInvalidResult[int](t, `{"value": 1, "other": 2}`, "result is not a valid int")
+	wantInvalidResult[int](t, `{"value": 1.5}`, "result is not a valid int")
+	wantInvalidResult[division](t, `{"value": 14}`, "result is not a valid agwp_test.division")
 	wantInvalidResult[division](t, `{}`, "result.quotient is missing or null")
 	wantInvalidResult[division](t, `{"quotient": 3}`, "result.remainder is missing or null")
 	wantInvalidResult[division](t, `{"quotient": 3, "remainder": null}`, "result.remainder is missing or null")
@@ -79,7 +79,7 @@ func TestResultsOfAnotherShapeAreErrorsNotZeroValues(t *testing.T) {
 	wantInvalidResult[[]division](t, `{"value": [{"lines": 3}]}`, "result[0].quotient is missing or null")
 	wantInvalidResult[[]int](t, `{"value": [1, null]}`, "result[1] is missing or null")
 	wantInvalidResult[[2]int](t, `{"value": [1]}`, "result has the length 1, not 2")
-	wantInvalidResult[optionalFields](t, `{"value": 0}`, "json: cannot unmarshal number")
+	wantInvalidResult[optionalFields](t, `{"value": 0}`, "result is not a valid agwp_test.optionalFields")
 	wantInvalidResult[optionalFields](t, `{"lines": 0}`, "result has none of the expected fields")
 	wantInvalidResult[map[string]optionalFields](t, `{"a": {"lines": 3}}`, "result.a has none of the expected fields")
 }
@@ -109,17 +109,19 @@ func TestAJobWithoutAResultIsADistinctError(t *testing.T) {
 	wantError(t, errorOf(agwp.Returning[int](invoices).ResultOf(&agwp.Job{Type: agwp.Ptr("void")})), "has the type void, but no type was expected")
 }
 
+var invoiceJob = agwp.Job{Queue: "invoices", Payload: agwp.Object{"id": 1}}
+
 func runWithResult[R any](result R) agwp.Outcome {
 	router := agwp.NewRouter()
 	agwp.HandleResult(router, agwp.Returning[R](invoices), returns(result))
-	return agwptest.Run(context.Background(), router.Handler(), agwp.Job{Queue: "invoices"}).Outcome
+	return agwptest.Run(context.Background(), router.Handler(), invoiceJob).Outcome
 }
 
 func changedResult(problem string) agwp.Outcome {
-	return agwp.Retry("handler_failed", "agwp: the result for queue invoices would not arrive as sent: "+problem)
+	return agwp.Dead("invalid_result", "agwp: the result for queue invoices would not arrive as sent: "+problem)
 }
 
-func TestAResultThatWouldChangeFailsTheAttempt(t *testing.T) {
+func TestAResultThatWouldChangeMakesTheJobDead(t *testing.T) {
 	equal(t, "unexported field", fmt.Sprint(runWithResult(order{private: "a"})),
 		fmt.Sprint(changedResult("result.private would arrive with another value")))
 	equal(t, "ambiguous", fmt.Sprint(runWithResult[any](14)),
@@ -136,11 +138,14 @@ func TestHandleOutcomeChecksOnlyPassedOutcomes(t *testing.T) {
 		{agwp.Postpone(time.Second), agwp.Postpone(time.Second)},
 		{nil, agwp.Retry("no_outcome", "the handler returned no outcome")},
 		{agwp.Passed(""), changedResult("it does not decode (there is no result)")},
-		{agwp.Passed("").WithResult(agwp.Object{"quotient": 3}), changedResult("it does not decode (result.remainder is missing or null)")},
+		{
+			agwp.Passed("").WithResult(agwp.Object{"quotient": 3}),
+			changedResult("it does not decode (result.remainder is missing or null, but the type int is required)"),
+		},
 	} {
 		router := agwp.NewRouter()
 		agwp.HandleOutcome(router, jobType, returns(test[0]))
-		if got := agwptest.Run(context.Background(), router.Handler(), agwp.Job{Queue: "invoices"}).Outcome; !reflect.DeepEqual(got, test[1]) {
+		if got := agwptest.Run(context.Background(), router.Handler(), invoiceJob).Outcome; !reflect.DeepEqual(got, test[1]) {
 			t.Errorf("got %v, want %v", got, test[1])
 		}
 	}

@@ -22,7 +22,7 @@ func (r roundTrip[T]) check(sent T, encoded Object, strict bool) error {
 	if _, warned := warnedRoundTrips.Load(r); warned && !strict {
 		return nil
 	}
-	found := r.difference(sent, encoded, strict)
+	found := r.difference(sent, encoded)
 	if found == "" {
 		return nil
 	}
@@ -36,15 +36,15 @@ func (r roundTrip[T]) check(sent T, encoded Object, strict bool) error {
 	return nil
 }
 
-func (r roundTrip[T]) difference(sent T, encoded Object, strict bool) (found string) {
+func (r roundTrip[T]) difference(sent T, encoded Object) (found string) {
 	// A producer may have a type whose UnmarshalJSON has never run.
 	defer func() {
-		if thrown := recover(); thrown != nil {
-			found = fmt.Sprintf("it does not decode (%v)", thrown)
+		if recover() != nil {
+			found = "decoding it panics"
 		}
 	}()
-	var received T
-	if err := decodeExactly(encoded, &received, strict); err != nil {
+	received, err := decodeAs[T](map[string]any(encoded), r.field)
+	if err != nil {
 		return fmt.Sprintf("it does not decode (%v)", err)
 	}
 	if reflect.DeepEqual(sent, received) {

@@ -1,12 +1,10 @@
 package agwp_test
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"log"
 	"math/big"
 	"net/netip"
 	"strings"
@@ -33,7 +31,7 @@ type order struct {
 	private string
 }
 
-var strictOrders = agwp.JobType[order]{Queue: "orders", Strict: true}
+var strictOrders = agwp.JobType[order]{Queue: "orders"}
 
 func TestUntypedNumbersAreFloatsUnlessThatWouldRoundThem(t *testing.T) {
 	var object agwp.Object
@@ -52,24 +50,21 @@ func TestUntypedNumbersAreFloatsUnlessThatWouldRoundThem(t *testing.T) {
 	equal(t, "types", strings.Join(types, " "), "float64 float64 float64 json.Number float64 json.Number json.Number float64 float64 json.Number")
 }
 
-func TestAnIntegerWithTheDigitsOfAFloatIsExactOnlyForAStrictType(t *testing.T) {
-	var warnings bytes.Buffer
-	defer log.SetOutput(log.Writer())
-	log.SetOutput(&warnings)
-	sent := order{Extra: map[string]any{"at": int64(1700000000123457000)}}
+func TestALenientTypeWarnsOnceAndKeepsIntegersExact(t *testing.T) {
+	warnings, jobType := captureWarnings(t), agwp.JobType[order]{Queue: aQueue(), Lenient: true}
+	sent := order{Extra: map[string]any{"at": int64(1700000000123457000)}, private: "a"}
+	var got any
+	router := agwp.NewRouter()
+	agwp.Handle(router, jobType, agwp.NoResult(func(_ context.Context, _ *agwp.ClaimedJob, payload order) error {
+		got = payload.Extra["at"]
+		return nil
+	}))
 
-	for strict, want := range map[bool]any{true: json.Number("1700000000123457000"), false: 1700000000123457000.0} {
-		jobType := agwp.JobType[order]{Queue: "nanoseconds", Strict: strict}
-		var got any
-		router := agwp.NewRouter()
-		agwp.Handle(router, jobType, agwp.NoResult(func(_ context.Context, _ *agwp.ClaimedJob, payload order) error {
-			got = payload.Extra["at"]
-			return nil
-		}))
-		agwptest.Run(context.Background(), router.Handler(), agwptest.NewJob(t, jobType, sent))
-		equal(t, "value", got, want)
-	}
-	equal(t, "warnings", strings.Count(warnings.String(), "payload.Extra.at would arrive with another value"), 1)
+	must(jobType.Request(sent))(t)
+	agwptest.Run(context.Background(), router.Handler(), agwptest.NewJob(t, jobType, sent))
+
+	equal[any](t, "value", got, json.Number("1700000000123457000"))
+	equal(t, "warnings", strings.Count(warnings.String(), "payload.private would arrive with another value"), 1)
 }
 
 func TestAStrictTypeAcceptsWhatArrivesUnchanged(t *testing.T) {
@@ -97,18 +92,15 @@ func TestAStrictTypeNamesTheFieldThatWouldChange(t *testing.T) {
 	}
 }
 
-func runReturning(returned any, strict bool) agwptest.Attempt {
+func runReturning(returned any) agwptest.Attempt {
 	router := agwp.NewRouter()
-	agwp.Handle(router, agwp.JobType[struct{}]{Queue: "q", Strict: strict}, func(context.Context, *agwp.ClaimedJob, struct{}) (any, error) {
+	agwp.Handle(router, agwp.JobType[struct{}]{Queue: "q"}, func(context.Context, *agwp.ClaimedJob, struct{}) (any, error) {
 		return returned, nil
 	})
 	return agwptest.Run(context.Background(), router.Handler(), agwp.Job{Queue: "q"})
 }
 
-func TestRunWarnsOfWhatTheServerWouldRejectAndFailsIfStrict(t *testing.T) {
-	var warnings bytes.Buffer
-	defer log.SetOutput(log.Writer())
-	log.SetOutput(&warnings)
+func TestRunFailsForWhatTheServerWouldReject(t *testing.T) {
 	longest := strings.Repeat("é", (256<<10-len(`{"value":""}`))/2)
 	nested := json.RawMessage(strings.Repeat("[", 63) + strings.Repeat("]", 63))
 	for problem, returned := range map[string]any{
@@ -117,17 +109,18 @@ func TestRunWarnsOfWhatTheServerWouldRejectAndFailsIfStrict(t *testing.T) {
 		"result: it is nested deeper than 64":        []any{nested},
 		"summary or message: it is longer than 4096": agwp.Failed(strings.Repeat("x", 4097)),
 	} {
-		equal(t, "lenient", agwp.ReasonOf(runReturning(returned, false).Outcome), "")
-		wantError(t, errors.New(warnings.String()), problem)
-		attempt := runReturning(returned, true)
-		equal(t, "strict", agwp.ReasonOf(attempt.Outcome), "outcome_refused")
+		attempt, reason := runReturning(returned), "outcome_refused"
+		if strings.HasPrefix(problem, "result") {
+			reason = "invalid_result"
+		}
+		equal(t, "reason", agwp.ReasonOf(attempt.Outcome), reason)
 		wantError(t, attempt.Err, "the server would reject the "+problem)
 	}
 	for _, returned := range []any{longest, nested, `\u0000`} {
-		equal(t, "within the limits", runReturning(returned, true).Outcome.Word(), "passed")
+		equal(t, "within the limits", runReturning(returned).Outcome.Word(), "passed")
 	}
 	untyped := func(context.Context, *agwp.ClaimedJob) (agwp.Outcome, error) { return agwp.Passed(""), nil }
-	wantError(t, agwptest.RunStrict(context.Background(), untyped, agwp.Job{Payload: agwp.Object{"a": "\x00"}}).Err, "reject the payload")
+	wantError(t, agwptest.Run(context.Background(), untyped, agwp.Job{Payload: agwp.Object{"a": "\x00"}}).Err, "reject the payload")
 }
 
 func forgetful(agwp.Handler) agwp.Handler {

@@ -31,16 +31,18 @@ func NewRouter(middleware ...Middleware) *Router {
 	return &Router{middleware: slices.Clone(middleware)}
 }
 
-// Handle registers the handler of a job type. Like http.Handle, it panics if the handler is nil, the type's Name is invalid, or the
-// router already has a handler for this queue and name. For a job type with a result type, use [HandleResult] or [HandleOutcome].
+// Handle registers the handler of a job type. Like http.Handle, it panics if the handler is nil, the type's Name is invalid, P contains
+// a type that JSON cannot decode, or the router already has a handler for this queue and name. For a job type with a result type, use
+// [HandleResult] or [HandleOutcome].
 //
-// The payload is decoded by [Object.Decode], so unknown fields are ignored and missing fields are zero. If decoding
-// fails, the job becomes dead with the reason invalid_payload. Otherwise the handler's return values decide:
+// The payload is decoded by encoding/json, and unknown fields are ignored. A field may be missing or null only if it can be nil or is tagged
+// omitempty or omitzero. If decoding fails, the job becomes dead with the reason invalid_payload. Otherwise the handler's return values decide:
 //
 //   - An [Outcome] is reported unchanged.
 //   - Any other value passes the job and becomes its result: a JSON object as it is, null as no result, and anything else as {"value": ...}.
 //   - A [FailedError] completes the job with the outcome failed.
-//   - Any other error, a panic, or a value that JSON cannot represent fails the attempt with the reason handler_failed. The job is retried.
+//   - A value that cannot be stored makes the job dead with the reason invalid_result.
+//   - Any other error or a panic fails the attempt with the reason handler_failed. The job is retried.
 func Handle[P, R any](router *Router, jobType JobType[P], handler func(ctx context.Context, job *ClaimedJob, payload P) (R, error)) {
 	register(router, jobType, handler, func(value R) (Outcome, error) { return outcomeOf(value) })
 }
@@ -52,6 +54,7 @@ func register[P, R any](router *Router, jobType JobType[P], handler func(context
 	if err := jobType.checkName(); err != nil {
 		panic(err.Error())
 	}
+	mustBeDecodable[P](jobType.Queue, "payload")
 	if router.handlers[jobType.route()] != nil {
 		if jobType.Name != "" {
 			panic(fmt.Sprintf("agwp: queue %q already has a handler for the type %s", jobType.Queue, jobType.Name))
@@ -62,9 +65,8 @@ func register[P, R any](router *Router, jobType JobType[P], handler func(context
 		router.handlers = map[route]Handler{}
 	}
 	router.handlers[jobType.route()] = func(ctx context.Context, job *ClaimedJob) (Outcome, error) {
-		job.claim.typeStrict.Store(jobType.Strict)
-		var payload P
-		if err := decodeExactly(job.Payload(), &payload, jobType.Strict); err != nil {
+		payload, err := decodeAs[P](map[string]any(job.Payload()), "payload")
+		if err != nil {
 			return Dead("invalid_payload", cut(err.Error())), nil
 		}
 		value, err := handler(ctx, job, payload)
@@ -76,6 +78,12 @@ func register[P, R any](router *Router, jobType JobType[P], handler func(context
 			return nil, err
 		}
 		return outcome, nil
+	}
+}
+
+func mustBeDecodable[T any](queue, root string) {
+	if err := checkDecodable(reflect.TypeFor[T](), root, map[reflect.Type]bool{}); err != nil {
+		panic(fmt.Sprintf("agwp: the job type for queue %q is unusable: %v", queue, err))
 	}
 }
 

@@ -3,8 +3,8 @@ package agwp
 import (
 	"errors"
 	"fmt"
-	"io"
 	"slices"
+	"strings"
 )
 
 const failureHeading = "\nThe handler failed:\n"
@@ -15,14 +15,16 @@ func WithLogStackTraces(enabled bool) WorkerOption {
 	return func(options *workerOptions) { options.logStackTraces = enabled }
 }
 
-// writeError writes an error and everything that it wraps. With %+v, libraries such as pkg/errors add their stack trace.
-func writeError(log io.Writer, err error) {
+// describeError returns an error and everything that it wraps. With %+v, libraries such as pkg/errors add their stack trace.
+func describeError(err error) string {
+	log := &strings.Builder{}
 	fmt.Fprintf(log, "%s%T: %+v\n", failureHeading, err, err)
 	// The limit ends a cycle.
 	for causes, written := causesOf(err), 0; len(causes) > 0 && written < 100; written++ {
 		fmt.Fprintf(log, "Caused by: %T: %v\n", causes[0], causes[0])
 		causes = append(causes[1:], causesOf(causes[0])...)
 	}
+	return log.String()
 }
 
 func causesOf(err error) []error {

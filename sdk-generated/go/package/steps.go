@@ -5,8 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
-	"sync"
+	"net/http"
 	"time"
+
+	"agwp.dev/go/internal/limits"
 )
 
 const stepRetryPauseMax = time.Second
@@ -21,16 +23,23 @@ type stepStore interface {
 	SaveStep(ctx context.Context, jobID string, request SaveStepRequest) (*SaveStepResponse, error)
 }
 
-// steps is the state of one attempt's steps.
-type steps struct {
-	store stepStore
-	// turn allows one request at a time, so that no request mistakes the release by another for a lost claim.
-	turn      chan struct{}
-	usedNames sync.Map
+// InvalidStepError means that a retry cannot complete a step. The job becomes dead whatever the handler returns, and later calls of [RunStep]
+// and [ClaimedJob.Children] in the attempt return the same error.
+type InvalidStepError struct {
+	// Reason is the reason of the job's last error. It is children_mismatch if the requested children differ from the stored ones, and
+	// invalid_step if a value cannot be stored, or the stored step does not fit the call.
+	Reason string
+
+	message string
 }
 
-func newSteps(store stepStore) *steps {
-	return &steps{store: store, turn: make(chan struct{}, 1)}
+// Error describes the problem without the value.
+func (e *InvalidStepError) Error() string {
+	return e.message
+}
+
+func invalidStep(format string, arguments ...any) error {
+	return &InvalidStepError{Reason: "invalid_step", message: "agwp: " + fmt.Sprintf(format, arguments...)}
 }
 
 type stepValue[T any] struct {
@@ -41,12 +50,16 @@ type stepValue[T any] struct {
 // result. Either way, it decodes the stored value, so every attempt gets the same one. After a crash, the function can run again.
 //
 // The name has 1 to 128 characters of A-Z a-z 0-9 . _ : / @ -, and can be used once in an attempt, unless the call fails. The value is at
-// most 64 KiB as JSON, and must decode to an equal value, like the payload of a strict [JobType].
+// most 64 KiB as JSON, and must decode to an equal value, like a payload. Otherwise, or if the stored value does not decode as T, RunStep
+// returns an [InvalidStepError].
 //
 // An error of the function is returned unchanged, and nothing is saved. Transient errors are retried until ctx is done or the claim is lost
-// ([ErrClaimLost]).
+// ([ErrClaimLost]). Once the function has succeeded, its value is saved even if ctx is done. Steps can run concurrently, and the worker waits
+// for them before it reports the outcome.
 func RunStep[T any](ctx context.Context, job *ClaimedJob, name string, function func(context.Context) (T, error)) (T, error) {
 	c := job.claim
+	c.steps.running.add(1)
+	defer c.steps.running.add(-1)
 	return useStepName(c, name, func() (none T, err error) {
 		found, err := c.findStep(ctx, name, nil)
 		if err != nil {
@@ -55,7 +68,8 @@ func RunStep[T any](ctx context.Context, job *ClaimedJob, name string, function 
 		if found.Step != nil {
 			return decodeStep[T](*found.Step)
 		}
-		value, err := function(ctx)
+		var value T
+		c.steps.call(ctx, func(ctx context.Context) { value, err = function(ctx) })
 		if err != nil {
 			return none, err
 		}
@@ -63,7 +77,10 @@ func RunStep[T any](ctx context.Context, job *ClaimedJob, name string, function 
 		if err != nil {
 			return none, err
 		}
-		saved, err := c.saveStep(ctx, SaveStepRequest{Name: name, Value: encoded})
+		saved, err := c.saveStep(c.steps.held, SaveStepRequest{Name: name, Value: encoded})
+		if isRejectedContent(err) {
+			return none, invalidStep("the server rejected the value of step %q: %s", name, withoutValue(err))
+		}
 		if err != nil {
 			return none, err
 		}
@@ -71,19 +88,27 @@ func RunStep[T any](ctx context.Context, job *ClaimedJob, name string, function 
 	})
 }
 
-// Children enqueues 0 to 1000 jobs once for this name, and returns them in request order when all have finished, with any outcome.
+// Children enqueues 0 to 1000 jobs once for this name, and returns them in the order of jobs when all have finished, with any outcome.
 //
-// While a child is unfinished, it releases the claim without using an attempt and returns [ErrWaitingForChildren]. The worker then reports
-// nothing, whatever the handler returns, and the listener receives Released. When the children have finished, the handler runs again from
-// its start.
+// While a child is unfinished, it waits for the running steps, releases the claim without using an attempt and returns
+// [ErrWaitingForChildren]. The worker then reports nothing, whatever the handler returns, and the listener receives Released. When the children
+// have finished, the handler runs again from its start. It may then list the jobs in another order. If their queues, types, names or payloads
+// differ from the stored ones, Children returns an [InvalidStepError].
 //
 // A child cannot have a RequestId, UniqueKey or SequenceKey. Names, retries and other errors are as for [RunStep].
 func (j *ClaimedJob) Children(ctx context.Context, name string, jobs []EnqueueJobRequest) ([]Job, error) {
 	c := j.claim
+	// The steps that wait for this call cannot finish before it.
+	enclosing := c.steps.enclosing(ctx)
+	c.steps.running.add(-enclosing)
+	defer c.steps.running.add(enclosing)
 	return useStepName(c, name, func() ([]Job, error) {
-		// The server rejects the log once the claim is released.
-		c.log.flush(ctx)
 		saved, err := c.saveStep(ctx, SaveStepRequest{Name: name, Jobs: jobs, Wait: Ptr(true)})
+		if isRejectedContent(err) {
+			if found, err := c.findStep(ctx, name, nil); err == nil && found.Step != nil && !found.Step.Wait {
+				return nil, invalidStep("step %q has no children, because an earlier attempt used the name for a value", name)
+			}
+		}
 		if err != nil {
 			return nil, err
 		}
@@ -98,14 +123,22 @@ func (j *ClaimedJob) Children(ctx context.Context, name string, jobs []EnqueueJo
 			}
 			children = append(children, page.Children...)
 			if pageToken = page.NextPageToken; orEmpty(pageToken) == "" {
-				return children, nil
+				return matchChildren(name, jobs, children)
 			}
 		}
 	})
 }
 
-// useStepName reserves the name for the rest of the attempt, unless work fails or panics.
+func isRejectedContent(err error) bool {
+	var rejection *Error
+	return errors.As(err, &rejection) && (rejection.Status == http.StatusBadRequest || rejection.Status == http.StatusRequestEntityTooLarge)
+}
+
+// useStepName reserves the name for the rest of the attempt, unless work fails or panics. It records a fatal error.
 func useStepName[T any](c *claim, name string, work func() (T, error)) (result T, err error) {
+	if fatal := c.steps.fatal.Load(); fatal != nil {
+		return result, fatal
+	}
 	if !labelPattern.MatchString(name) {
 		return result, fmt.Errorf("agwp: a step name must be 1..128 characters of A-Z a-z 0-9 . _ : / @ -, got %q", name)
 	}
@@ -120,30 +153,36 @@ func useStepName[T any](c *claim, name string, work func() (T, error)) (result T
 	}()
 	result, err = work()
 	succeeded = err == nil
+	if fatal, isFatal := err.(*InvalidStepError); isFatal {
+		c.steps.fatal.CompareAndSwap(nil, fatal)
+	}
 	return result, err
 }
 
 func encodeStep[T any](name string, value T) (Object, error) {
 	sent := stepValue[T]{value}
-	encoded, err := fieldsOf(sent)
+	encoded, err := encodeObject(sent)
 	if err != nil {
-		return nil, fmt.Errorf("agwp: cannot encode the value of step %q: %w", name, err)
+		return nil, invalidStep("cannot encode the value of step %q: %v", name, err)
 	}
-	if found := (roundTrip[stepValue[T]]{field: "step"}).difference(sent, encoded, true); found != "" {
-		return nil, fmt.Errorf("agwp: the value of step %q would not arrive as sent: %s", name, found)
+	if found := (roundTrip[stepValue[T]]{field: "step"}).difference(sent, encoded); found != "" {
+		return nil, invalidStep("the value of step %q would not arrive as sent: %s", name, found)
+	}
+	if err := limits.Check(fmt.Sprintf("value of step %q", name), encoded, limits.StepBytes); err != nil {
+		return nil, invalidStep("%v", err)
 	}
 	return encoded, nil
 }
 
 func decodeStep[T any](step Step) (none T, err error) {
 	if step.Wait {
-		return none, fmt.Errorf("agwp: step %q has no value, because an earlier attempt used the name for children", step.Name)
+		return none, invalidStep("step %q has no value, because an earlier attempt used the name for children", step.Name)
 	}
-	var stored stepValue[T]
-	if err := decodeExactly(step.Value, &stored, true); err != nil {
-		return none, fmt.Errorf("agwp: cannot decode the stored value of step %q: %w", step.Name, err)
+	stored, err := decodeAs[T](step.Value["value"], "value")
+	if err != nil {
+		return none, invalidStep("cannot decode the stored value of step %q: %v", step.Name, err)
 	}
-	return stored.Value, nil
+	return stored, nil
 }
 
 func (c *claim) findStep(ctx context.Context, name string, pageToken *string) (found *FindStepResponse, err error) {
@@ -173,11 +212,16 @@ func (c *claim) saveStep(ctx context.Context, request SaveStepRequest) (saved *S
 
 // sendStepRequest retries transient errors while the claim is held.
 func (c *claim) sendStepRequest(ctx context.Context, mayRelease bool, send func() error) error {
-	select {
-	case c.steps.turn <- struct{}{}:
-		defer func() { <-c.steps.turn }()
-	case <-ctx.Done():
-		return context.Cause(ctx)
+	if err := c.steps.takeTurn(ctx, mayRelease); err != nil {
+		return err
+	}
+	defer c.steps.endTurn()
+	if mayRelease {
+		if fatal := c.steps.fatal.Load(); fatal != nil {
+			return fatal
+		}
+		// The server rejects the log once the claim is released.
+		c.log.flush(ctx)
 	}
 	c.mayBeReleased.Store(mayRelease)
 	defer c.mayBeReleased.Store(false)

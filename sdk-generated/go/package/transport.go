@@ -44,6 +44,7 @@ type transport struct {
 	idempotentEnqueue bool
 	// A pointer, so that copies of the transport share the result of a probe.
 	support *serverSupport
+	secrets *secrets
 	// If set, ignored fields cause this warning instead of an error.
 	ignoredFieldsWarning *throttle
 }
@@ -87,6 +88,7 @@ func newTransport(server string, options clientOptions, trust *tls.Config) *tran
 		},
 		idempotentEnqueue: options.idempotentEnqueue,
 		support:           &serverSupport{},
+		secrets:           &secrets{},
 	}
 }
 
@@ -148,6 +150,7 @@ func (t *transport) once(ctx context.Context, op operation, target string, body 
 		if err != nil {
 			return nil, err
 		}
+		t.secrets.token.Store(&token)
 		request.Header.Set("Authorization", "Bearer "+token)
 	}
 	got, err := t.exchange(request)

@@ -58,7 +58,7 @@ func TestTypedHandlerReturnValuesBecomeOutcomes(t *testing.T) {
 		{agwp.Postpone(time.Second), nil, `Postpone(1s) map[]`},
 		{nil, fmt.Errorf("checking: %w", failure), `Failed("unpaid") map[due:5]`},
 		{1, errors.New("disk full"), `Retry("handler_failed", "disk full") map[]`},
-		{math.NaN(), nil, `Retry("handler_failed", "agwp: cannot encode the handler's result: json: unsupported value: NaN") map[]`},
+		{math.NaN(), nil, `Dead("invalid_result", "agwp: cannot encode the handler's result: json: unsupported value: NaN") map[]`},
 	} {
 		var router agwp.Router
 		agwp.Handle(&router, invoices, func(context.Context, *agwp.ClaimedJob, invoice) (any, error) { return test.value, test.err })
@@ -66,7 +66,7 @@ func TestTypedHandlerReturnValuesBecomeOutcomes(t *testing.T) {
 		attempt := agwptest.Run(context.Background(), router.Handler(), agwptest.NewJob(t, invoices, invoice{}))
 
 		equal(t, "outcome", fmt.Sprint(attempt.Outcome, " ", agwp.ResultOf(attempt.Outcome)), test.want)
-		equal(t, "error", attempt.Err != nil, strings.HasPrefix(test.want, "Retry"))
+		equal(t, "error", attempt.Err != nil, agwp.ReasonOf(attempt.Outcome) != "")
 	}
 }
 
@@ -95,7 +95,7 @@ func TestMiddlewareSeesDecodingAndCanFailAJob(t *testing.T) {
 	}))
 	run := func(job agwp.Job) agwptest.Attempt { return agwptest.Run(context.Background(), router.Handler(), job) }
 
-	equal(t, "no result", run(agwp.Job{Queue: "invoices"}).Log, `Passed("")`)
+	equal(t, "no result", run(agwptest.NewJob(t, invoices, invoice{})).Log, `Passed("")`)
 	equal(t, "failed by middleware", run(agwp.Job{Queue: "invoices", Attempts: 2}).Log, `Failed("too late")`)
 	equal(t, "invalid", strings.HasPrefix(run(agwp.Job{Queue: "invoices", Payload: agwp.Object{"id": "x"}}).Log, `Dead("invalid_payload"`), true)
 	equal(t, "panic", run(agwptest.NewJob(t, invoices, invoice{-1})).Outcome.Text(), "panic: negative")

@@ -2,6 +2,9 @@ package agwp
 
 import (
 	"context"
+	"fmt"
+	"strings"
+	"sync"
 	"time"
 )
 
@@ -11,7 +14,8 @@ const (
 )
 
 // WithMaxAbandonedHandlers sets how many handlers may keep running without a slot. A handler is abandoned if it is still running 5 seconds
-// after its job timed out or its claim was lost. It keeps its goroutine, and [Worker.Run] does not wait for it. 0..1000. Defaults to 0.
+// after its job timed out or its claim was lost. It keeps its goroutine. [Worker.Run] does not wait for it, and returns an error if it is still
+// running. 0..1000. Defaults to 0.
 func WithMaxAbandonedHandlers(handlers int) WorkerOption {
 	return func(options *workerOptions) { options.maxAbandonedHandlers = handlers }
 }
@@ -21,10 +25,26 @@ type watchdog struct {
 	// abandoned holds one item for each abandoned handler that is still running.
 	abandoned                     chan struct{}
 	occupiesWarning, freedWarning throttle
+	// unfinished has the *claim of each running handler as a key, including the abandoned ones.
+	unfinished sync.Map
 }
 
-// await returns the handler's outcome, or nil when the handler is abandoned. The checks end with the run.
-func (d *watchdog) await(handling context.Context, run *session, c *claim, ended <-chan Outcome) Outcome {
+// abandonAll gives up the claims of the handlers that are still running, and returns an error that names their jobs.
+func (d *watchdog) abandonAll() error {
+	var jobIDs []string
+	for key := range d.unfinished.Range {
+		c := key.(*claim)
+		c.lose("its handler did not stop when the worker closed")
+		jobIDs = append(jobIDs, c.job.JobId)
+	}
+	if jobIDs == nil {
+		return nil
+	}
+	return fmt.Errorf("agwp: the handlers of these jobs were abandoned and are still running: %s", strings.Join(jobIDs, ", "))
+}
+
+// await returns the handler's outcome, or nil when the handler is abandoned.
+func (d *watchdog) await(handling context.Context, c *claim, ended <-chan Outcome) Outcome {
 	select {
 	case outcome := <-ended:
 		return outcome
@@ -34,8 +54,6 @@ func (d *watchdog) await(handling context.Context, run *session, c *claim, ended
 		select {
 		case outcome := <-ended:
 			return outcome
-		case <-run.reporting.Done():
-			return <-ended
 		case <-time.After(watchdogInterval):
 		}
 		if lost, why := c.lost(); lost && d.abandon(c, why) {

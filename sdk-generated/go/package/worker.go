@@ -2,7 +2,6 @@ package agwp
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -20,6 +19,8 @@ const (
 	jobsPerClaimMax     = 1_000
 	unavailablePauseMax = 5 * time.Second
 	releaseWithin       = 30 * time.Second
+	// A handler that obeys its cancellation within this time causes no warning.
+	cancellationWithin = time.Second
 	// For reports that are broken off to tell the listener so.
 	tellWithin = time.Second
 	// A worker that does not let the server wait must not keep it busy.
@@ -39,7 +40,8 @@ var (
 // Handler does the job and says how that ended. Its context is cancelled when the claim is lost or the job times out ([ErrClaimLost]), or
 // the worker closes and its grace is over ([ErrWorkerClosed]); what it returns after that is not reported, unless the worker closes and
 // the handler never called Done or saw an error from Err. The context's deadline is the job's timeout, after which Err is context.Canceled. An
-// error, a panic and a nil outcome each fail the attempt, to be tried again after the server's backoff.
+// error, a panic and a nil outcome each fail the attempt, to be tried again after the server's backoff. A result that cannot be stored makes
+// the job dead with the reason invalid_result.
 type Handler func(ctx context.Context, job *ClaimedJob) (Outcome, error)
 
 // Listener hears what a worker does, for logs and progress lines. Each function may be nil; they are called on the worker's goroutines: be
@@ -129,6 +131,11 @@ type Worker struct {
 	claiming     context.Context
 	stopClaiming context.CancelFunc
 	draining     atomic.Bool
+	// waiting ends at a second signal.
+	waiting     context.Context
+	stopWaiting context.CancelFunc
+	// handlers counts the running handlers, except the abandoned ones.
+	handlers activity
 	// slots holds one item for each job that may yet be claimed.
 	slots   chan struct{}
 	running sync.WaitGroup
@@ -178,6 +185,7 @@ func NewWorker(client *Client, label string, queues []string, handler Handler, o
 		ended:   make(chan struct{}),
 	}
 	w.claiming, w.stopClaiming = context.WithCancel(context.Background())
+	w.waiting, w.stopWaiting = context.WithCancel(context.Background())
 	w.pipeline = newPipeline(w)
 	w.watchdog.abandoned = make(chan struct{}, chosen.maxAbandonedHandlers)
 	for range cap(w.slots) {
@@ -221,15 +229,16 @@ func inRange(name string, value, least, most int) error {
 }
 
 // Run claims and works until the context ends or [Worker.Close] is called, which are the same: the worker claims no more, waits the grace
-// for its handlers, then cancels them and hands their claims back, and Run returns nil.
+// for its handlers, then cancels them and hands their claims back, and Run returns nil. It waits without a limit for a handler that
+// ignores the cancellation, and renews its lease.
 //
 // It closes in the same way and returns an error when the server refuses the claims themselves, for example for a queue name that is none
 // ([Error]) or because it refuses the token ([AccessRefusedError]), or when fencing is required and the server does not check it
-// ([UnfencedServerError]); and it returns an error when handlers did not stop within 30 seconds after they were cancelled. An outcome that still
-// has no answer then is told to the listener as Unknown. A worker runs once.
+// ([UnfencedServerError]). It also returns an error if an abandoned handler is still running, or if reports are unanswered 30 seconds after the
+// last handler has returned; the listener then receives Unknown. Run logs each error that it returns. A worker runs once.
 func (w *Worker) Run(ctx context.Context) error {
 	if !w.started.CompareAndSwap(false, true) {
-		return errors.New("agwp: a worker runs once; make another")
+		return w.logStop(errors.New("agwp: a worker runs once; make another"))
 	}
 	defer close(w.ended)
 	defer context.AfterFunc(ctx, w.stopClaiming)()
@@ -243,12 +252,24 @@ func (w *Worker) Run(ctx context.Context) error {
 	if w.pipeline != nil {
 		w.pipeline.startConsumers(run, w.options.concurrency)
 	}
-	err := w.claimUntilClosed(run)
+	err := w.logStop(w.claimUntilClosed(run))
 	w.stopClaiming()
 	if w.pipeline != nil {
 		w.pipeline.close(run)
 	}
-	return errors.Join(err, w.drain(run, stopReporting))
+	return errors.Join(err, w.logStop(errors.Join(w.drain(run, stopReporting), w.watchdog.abandonAll())))
+}
+
+// logStop logs and returns an error that stops the worker, because the caller of Run may be a go statement.
+func (w *Worker) logStop(err error) error {
+	if err != nil {
+		message := fmt.Sprintf("agwp: worker %s stopped: %v", w.label, err)
+		if rejection := (*Error)(nil); errors.As(err, &rejection) {
+			message += fmt.Sprintf(" (%s, HTTP %d)", rejection.Code, rejection.Status)
+		}
+		slog.Error(w.client.transport.secrets.mask(message))
+	}
+	return err
 }
 
 // Close is as the end of Run's context, and waits until Run has returned. A handler or a listener would wait for itself: it says
@@ -390,7 +411,8 @@ func (w *Worker) hold(run *session, got received, stopHandler context.CancelCaus
 		heartbeats:   run.heartbeats,
 		stopHandler:  stopHandler,
 		unreachable:  &w.unreachable,
-		steps:        newSteps(w.client.strict()),
+		steps:        newSteps(run.reporting, w.client.strict()),
+		secrets:      w.client.transport.secrets,
 		leaseEnds:    time.Now().Add(w.reports.lease),
 	}
 	c.log = newLogUploader(run.reporting, w.client, c)
@@ -433,9 +455,10 @@ func (w *Worker) work(run *session, got received) *received {
 
 // execute runs the handler, uploads its log and returns the outcome to report. It returns nil if the claim was released or lost.
 func (w *Worker) execute(handling context.Context, run *session, c *claim) Outcome {
-	// The heartbeats end when Run returns, and nothing would tell a handler that goes on.
-	defer context.AfterFunc(run.reporting, func() { c.lose("its handler did not stop when the worker closed") })()
+	// Counted before the check, so that a closing worker misses no handler.
+	w.handlers.add(1)
 	if w.isClosing(run) {
+		w.handlers.add(-1)
 		// The answer and the closing crossed.
 		w.release(run, c, nil)
 		return nil
@@ -444,7 +467,8 @@ func (w *Worker) execute(handling context.Context, run *session, c *claim) Outco
 		w.options.listener.Claimed(c.job)
 	}
 	ctx := &handlerContext{Context: handling, deadline: c.deadline}
-	outcome := w.watchdog.await(handling, run, c, w.startHandler(ctx, c))
+	outcome := w.watchdog.await(handling, c, w.startHandler(ctx, c))
+	w.handlers.add(-1)
 	if c.untilTimeout() <= 0 {
 		// A handler that obeys the deadline may return before the timer fires.
 		c.timeOut()
@@ -455,7 +479,7 @@ func (w *Worker) execute(handling context.Context, run *session, c *claim) Outco
 		w.tellLost(c, why)
 		return nil
 	}
-	if w.draining.Load() && (isRetry(outcome) || ctx.observed.Load()) {
+	if w.draining.Load() && c.steps.fatal.Load() == nil && (isRetry(outcome) || ctx.observed.Load()) {
 		if !isRetry(outcome) && !lost {
 			slog.Warn("agwp: the outcome was discarded, because the handler may have stopped early for the shutdown; the job will run again",
 				"job_id", c.job.JobId)
@@ -524,9 +548,14 @@ func (w *Worker) startHandler(ctx *handlerContext, c *claim) <-chan Outcome {
 		failures = io.Discard
 	}
 	ended := make(chan Outcome)
+	w.watchdog.unfinished.Store(c, nil)
 	go func() {
 		outcome := Retry("handler_failed", "the handler ended its goroutine, as t.Fatal does")
-		defer func() { ended <- outcome }()
+		defer func() {
+			outcome = c.settle(outcome)
+			w.watchdog.unfinished.Delete(c)
+			ended <- outcome
+		}()
 		outcome = runHandler(ctx, w.handler, &ClaimedJob{c, c.log}, failures)
 	}()
 	return ended
@@ -534,33 +563,49 @@ func (w *Worker) startHandler(ctx *handlerContext, c *claim) <-chan Outcome {
 
 // runHandler writes an error or a panic to failures.
 func runHandler(handling context.Context, handler Handler, job *ClaimedJob, failures io.Writer) (outcome Outcome) {
+	mask := job.claim.secrets.mask
 	// The worker's boundary: whatever a handler does ends its attempt, never this program, and never in silence.
 	defer func() {
 		if thrown := recover(); thrown != nil {
-			slog.Warn("agwp: the handler panicked", "job_id", job.ID(), "panic", thrown, "stack", string(debug.Stack()))
-			fmt.Fprintf(failures, "%spanic: %v\n\n%s", failureHeading, thrown, debug.Stack())
-			outcome = Retry("handler_failed", cut(fmt.Sprint("panic: ", thrown)))
+			message := mask(fmt.Sprint(thrown))
+			slog.Warn("agwp: the handler panicked", "job_id", job.ID(), "panic", message, "stack", string(debug.Stack()))
+			fmt.Fprintf(failures, "%spanic: %s\n\n%s", failureHeading, message, debug.Stack())
+			outcome = Retry("handler_failed", cut("panic: "+message))
 		}
 	}()
 	outcome, err := handler(handling, job)
 	if job.claim.isWaiting() {
 		return Postpone(0)
 	}
-	if err != nil {
-		if handling.Err() == nil {
-			slog.Warn("agwp: the handler failed", "job_id", job.ID(), "error", err)
-			writeError(failures, err)
-		}
-		return Retry("handler_failed", cut(err.Error()))
-	}
-	if outcome == nil {
+	if err == nil && outcome == nil {
 		return Retry("no_outcome", "the handler returned no outcome")
 	}
-	// A result is written by the handler's code too, and may panic: here, and not in a call that it shares. An error is told when it is sent.
-	if completion, _, _ := outcome.report(); completion != nil && completion.Result != nil {
-		_, _ = json.Marshal(completion.Result)
+	if err == nil {
+		if err = checkResult(outcome); err == nil {
+			return outcome
+		}
 	}
-	return outcome
+	message, unstorable := mask(err.Error()), errors.As(err, new(unstorableResultError))
+	if unstorable || handling.Err() == nil {
+		slog.Warn("agwp: the handler failed", "job_id", job.ID(), "error", message)
+		fmt.Fprint(failures, mask(describeError(err)))
+	}
+	if unstorable {
+		return Dead(reasonInvalidResult, cut(message))
+	}
+	return Retry("handler_failed", cut(message))
+}
+
+// settle waits for the steps that outlive the handler, and returns the outcome of the attempt.
+func (c *claim) settle(outcome Outcome) Outcome {
+	c.steps.close()
+	if c.isWaiting() {
+		return Postpone(0)
+	}
+	if fatal := c.steps.fatal.Load(); fatal != nil {
+		outcome = Dead(fatal.Reason, cut(fatal.message))
+	}
+	return c.secrets.maskFailure(outcome)
 }
 
 func (w *Worker) endLost(run *session, c *claim, why string) {
@@ -610,18 +655,37 @@ func (w *Worker) drain(run *session, stopReporting func()) error {
 	case <-finished:
 		return nil
 	case <-time.After(w.options.grace):
+	case <-w.waiting.Done():
 	}
 	w.draining.Store(true)
 	run.stop(ErrWorkerClosed)
+	w.awaitHandlers()
+	err := errors.New("agwp: a second signal ended the shutdown; the remaining leases will expire")
 	select {
 	case <-finished:
 		return nil
 	case <-time.After(releaseWithin):
+		err = fmt.Errorf("agwp: the last reports did not end within %v; their leases will expire", releaseWithin)
+	case <-w.waiting.Done():
 	}
 	stopReporting()
 	select {
 	case <-finished:
 	case <-time.After(tellWithin):
 	}
-	return fmt.Errorf("agwp: handlers or their last calls did not end within %v after they were cancelled; their leases will run out", releaseWithin)
+	return err
+}
+
+// awaitHandlers waits for the cancelled handlers until a second signal. Their heartbeats continue.
+func (w *Worker) awaitHandlers() {
+	slow := time.After(cancellationWithin)
+	for busy := w.handlers.busy(); busy != nil; busy = w.handlers.busy() {
+		select {
+		case <-busy:
+		case <-slow:
+			slog.Warn(fmt.Sprintf("agwp: worker %s is waiting for handlers that have not stopped, and keeps renewing their leases", w.label))
+		case <-w.waiting.Done():
+			return
+		}
+	}
 }

@@ -131,15 +131,12 @@ func Test_what_a_handler_does_wrong_fails_the_attempt(t *testing.T) {
 			runtime.Goexit()
 			return nil, nil
 		}, "handler_failed", "the handler ended its goroutine, as t.Fatal does"},
-		"a result that panics as it is written": {func(context.Context, *agwp.ClaimedJob) (agwp.Outcome, error) {
-			return agwp.Passed("").WithResult(agwp.Object{"x": panicking{}}), nil
-		}, "handler_failed", "panic: no JSON"},
 		"no outcome": {func(context.Context, *agwp.ClaimedJob) (agwp.Outcome, error) {
 			return nil, nil
 		}, "no_outcome", "the handler returned no outcome"},
-		"an outcome that is refused": {func(context.Context, *agwp.ClaimedJob) (agwp.Outcome, error) {
-			return agwp.Passed(strings.Repeat("x", 4097)), nil
-		}, "outcome_refused", "the outcome was refused: summary must be a string of at most 4096 characters, got \"" + strings.Repeat("x", 100) +
+		"a retry that is refused": {func(context.Context, *agwp.ClaimedJob) (agwp.Outcome, error) {
+			return agwp.Retry("r", strings.Repeat("x", 4097)), nil
+		}, "outcome_refused", "the outcome was refused: message must be a string of at most 4096 characters, got \"" + strings.Repeat("x", 100) +
 			"\"... (4,097 characters)"},
 		"a retry": {func(context.Context, *agwp.ClaimedJob) (agwp.Outcome, error) {
 			return agwp.RetryAfter("not_yet", "later", 3599500*time.Millisecond), nil
@@ -513,24 +510,6 @@ func Test_an_option_out_of_its_range_makes_no_worker(t *testing.T) {
 
 func with(client *agwp.Client, option agwp.WorkerOption) func() (*agwp.Worker, error) {
 	return func() (*agwp.Worker, error) { return agwp.NewWorker(client, "w", []string{"q"}, passes, option) }
-}
-
-func Test_a_handler_that_outlasts_the_close_finds_its_claim_lost(t *testing.T) {
-	t.Parallel()
-	p, queue := aProxy(t, sound), aQueue()
-	must(aClient(t, p.address).EnqueueJob(context.Background(), agwp.EnqueueJobRequest{Queue: queue}))(t)
-	held, atLast := make(chan *agwp.ClaimedJob, 1), make(chan struct{})
-	defer close(atLast)
-	w := aWorker(t, p.address, queue, func(_ context.Context, job *agwp.ClaimedJob) (agwp.Outcome, error) {
-		held <- job
-		<-atLast
-		return agwp.Passed("late"), nil
-	})
-	job := <-held
-
-	w.Close()
-
-	await(t, "the claim is lost", job.IsLost)
 }
 
 func Test_a_worker_whose_context_has_ended_claims_nothing(t *testing.T) {

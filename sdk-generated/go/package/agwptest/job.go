@@ -4,13 +4,19 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
+	"fmt"
 	"io"
-	"log/slog"
+	"slices"
 	"testing"
+	"unicode/utf8"
 
 	agwp "agwp.dev/go"
+	"agwp.dev/go/internal/limits"
 	"agwp.dev/go/internal/testhook"
 )
+
+const textCharsMax = 4096
 
 // NewJob builds the job that [agwp.JobType.Enqueue] would create, without a server, and fails the test if [agwp.JobType.Request] fails.
 // You can change the job's fields, such as Attempts, before you pass it to [Run] or [Claim].
@@ -55,7 +61,7 @@ type Attempt struct {
 	// Outcome is what a worker would report. An error or a panic becomes a retry with the reason handler_failed. A job that waits
 	// for its children has Postpone(0).
 	Outcome agwp.Outcome
-	// Err is the error that the handler returned, or else the reason for which a strict run has failed.
+	// Err is the error that the handler returned, or else the problem with a step, the result or a limit of the server.
 	Err error
 	// Log is the output that the handler wrote to the job's log.
 	Log string
@@ -65,16 +71,15 @@ type Attempt struct {
 // [agwp.Router.Handler]. The job's timeout is the context's deadline, but Run does not enforce it. Each run starts without
 // steps; to resume a run or to supply the outcomes of children, use [Steps].
 //
-// Run logs a warning if the server would reject the payload or the outcome, for example for a result over 256 KiB or a string with U+0000. For
-// the handler of a strict job type, it fails as [RunStrict] does.
+// Run sets Err if the server would reject the payload or the outcome, for example for a result over 256 KiB or a string with U+0000. The outcome
+// then has the reason invalid_result or outcome_refused.
 func Run(ctx context.Context, handler agwp.Handler, job agwp.Job) Attempt {
 	return run(ctx, handler, job, &Steps{})
 }
 
-// RunStrict is [Run] for any handler, except that what the server would reject sets Err, and makes the outcome a retry with the reason
-// outcome_refused.
+// RunStrict is the same as [Run].
 func RunStrict(ctx context.Context, handler agwp.Handler, job agwp.Job) Attempt {
-	return run(ctx, handler, job, &Steps{Strict: true})
+	return Run(ctx, handler, job)
 }
 
 func run(ctx context.Context, handler agwp.Handler, job agwp.Job, steps *Steps) Attempt {
@@ -84,12 +89,20 @@ func run(ctx context.Context, handler agwp.Handler, job agwp.Job, steps *Steps) 
 		return outcome, attempt.Err
 	}
 	claimed, log := claim(job, steps)
-	outcome, typeStrict := testhook.Run.(func(context.Context, agwp.Handler, *agwp.ClaimedJob) (agwp.Outcome, bool))(ctx, recordError, claimed)
+	outcome := testhook.Run.(func(context.Context, agwp.Handler, *agwp.ClaimedJob) agwp.Outcome)(ctx, recordError, claimed)
 	attempt.Outcome, attempt.Log = outcome, log()
-	if err := violation(job.Payload, outcome); err != nil && (steps.Strict || typeStrict) {
-		attempt.Outcome, attempt.Err = agwp.Retry("outcome_refused", err.Error()), cmp.Or(attempt.Err, err)
-	} else if err != nil {
-		slog.Warn("agwptest: " + err.Error())
+	if err := violation(job.Payload, outcome.Text()); err != nil {
+		attempt.Outcome, attempt.Err = agwp.Dead("outcome_refused", err.Error()), cmp.Or(attempt.Err, err)
+	} else if attempt.Err == nil && slices.Contains([]string{"invalid_result", "invalid_step", "children_mismatch"}, agwp.ReasonOf(outcome)) {
+		attempt.Err = errors.New(outcome.Text())
 	}
 	return attempt
+}
+
+// violation returns why the server would reject the payload or the outcome's text, or nil.
+func violation(payload agwp.Object, text string) error {
+	if utf8.RuneCountInString(text) > textCharsMax {
+		return limits.Rejected("summary or message", fmt.Sprintf("is longer than %d characters", textCharsMax))
+	}
+	return cmp.Or(limits.Check("payload", payload, limits.ObjectBytes), limits.Check("summary or message", text, limits.ObjectBytes))
 }

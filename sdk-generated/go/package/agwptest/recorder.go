@@ -26,12 +26,13 @@ type Recorder struct {
 	lastID   int
 }
 
-// NewRecorder returns an empty recorder. It fails the test if [agwp.NewClient] would reject an option.
+// NewRecorder returns an empty recorder. It fails the test if [agwp.NewClient] would reject an option. So that requests can be
+// compared, the client generates request IDs only with [agwp.WithIdempotentEnqueue].
 func NewRecorder(t testing.TB, options ...agwp.ClientOption) *Recorder {
 	t.Helper()
 	recorder := &Recorder{}
 	inMemory := testhook.WithRoundTripper.(func(http.RoundTripper) agwp.ClientOption)(recordingTransport{recorder})
-	client, err := agwp.NewClient("https://recorder.invalid", append([]agwp.ClientOption{inMemory}, options...)...)
+	client, err := agwp.NewClient("https://recorder.invalid", append([]agwp.ClientOption{inMemory, agwp.WithoutIdempotentEnqueue()}, options...)...)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -65,7 +66,7 @@ func Payloads[P any](t testing.TB, recorder *Recorder, jobType agwp.JobType[P]) 
 			continue
 		}
 		var payload P
-		if err := testhook.Decode.(func(agwp.Object, any, bool) error)(request.Payload, &payload, jobType.Strict); err != nil {
+		if err := testhook.Decode.(func(agwp.Object, any) error)(request.Payload, &payload); err != nil {
 			t.Fatalf("agwptest: a payload for queue %s does not decode: %v", request.Queue, err)
 		}
 		payloads = append(payloads, payload)

@@ -4,20 +4,19 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"net/http"
 	"sync"
 	"time"
 
 	agwp "agwp.dev/go"
 )
 
-const stepBytesMax = 64 << 10
-
 // Steps keeps the steps of one job in memory, so that a second run of a handler resumes the first. The zero value is ready to use.
 type Steps struct {
 	// Child supplies the outcome of each child, and is called once for each. Any outcome but Passed and Failed makes the child dead. While
 	// Child is nil, children are unfinished, so [agwp.ClaimedJob.Children] returns [agwp.ErrWaitingForChildren].
 	Child func(request agwp.EnqueueJobRequest) agwp.Outcome
-	// Strict makes Run behave like [RunStrict].
+	// Strict has no effect, because every run checks the server's limits.
 	Strict bool
 
 	mutex sync.Mutex
@@ -57,15 +56,12 @@ func (s stepStore) SaveStep(_ context.Context, jobID string, request agwp.SaveSt
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	request, err := throughJSON[agwp.SaveStepRequest](request)
-	if err == nil {
-		err = violationIn("value of step "+request.Name, request.Value, stepBytesMax)
-	}
 	if err != nil {
 		return nil, err
 	}
 	saved := s.findOrAdd(jobID, request)
 	if saved.step.Wait != (request.Wait != nil) {
-		return nil, rejected("step "+request.Name, "was saved with another value of wait")
+		return nil, &agwp.Error{Status: http.StatusBadRequest, Code: agwp.CodeInvalidArgument, Detail: "the step was saved with another value of wait"}
 	}
 	for i := len(saved.finished); i < len(saved.requests) && s.Child != nil; i++ {
 		child, err := finishedJob(saved.requests[i], s.Child(saved.requests[i]))

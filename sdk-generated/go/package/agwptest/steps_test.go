@@ -70,7 +70,6 @@ func Test_a_second_run_resumes_steps_and_collects_supplied_children(t *testing.T
 }
 
 func Test_a_step_rejects_values_that_would_change_or_that_the_server_would_reject(t *testing.T) {
-	job, _ := agwptest.Claim(agwp.Job{})
 	for part, value := range map[string]any{
 		"unsupported value: NaN":            math.NaN(),
 		"string instead of time.Time":       time.Unix(0, 0),
@@ -79,9 +78,11 @@ func Test_a_step_rejects_values_that_would_change_or_that_the_server_would_rejec
 		"would arrive with another value":   "\xff",
 		`cannot encode the value of step "`: func() {},
 	} {
+		job, _ := agwptest.Claim(agwp.Job{})
 		_, err := runStep(job, "value", value)
 		assertError(t, err, part)
 	}
+	job, _ := agwptest.Claim(agwp.Job{})
 	_, err := runStep(job, "value", struct{ hidden int }{1})
 	assertError(t, err, "hidden would arrive with another value")
 }
@@ -110,12 +111,15 @@ func Test_a_stored_step_of_another_type_or_kind_is_an_error(t *testing.T) {
 	if err := errors.Join(valueErr, childrenErr); err != nil {
 		t.Fatal(err)
 	}
-	second, _ := steps.Claim(agwp.Job{Attempts: 2})
+	resumed := func() *agwp.ClaimedJob {
+		job, _ := steps.Claim(agwp.Job{Attempts: 2})
+		return job
+	}
 
-	_, err := runStep(second, "value", 1)
+	_, err := runStep(resumed(), "value", 1)
 	assertError(t, err, "cannot decode the stored value")
-	_, err = second.Children(context.Background(), "value", nil)
-	assertError(t, err, "another value of wait")
-	_, err = runStep(second, "parts", 1)
+	_, err = resumed().Children(context.Background(), "value", nil)
+	assertError(t, err, "used the name for a value")
+	_, err = runStep(resumed(), "parts", 1)
 	assertError(t, err, "used the name for children")
 }

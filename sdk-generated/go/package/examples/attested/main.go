@@ -15,7 +15,7 @@ type Approval struct {
 	Policy string `json:"policy"`
 }
 
-var approvals = agwp.Returning[Approval](agwp.JobType[struct{}]{Queue: "approvals", Name: "approve", Strict: true})
+var approvals = agwp.Returning[Approval](agwp.JobType[struct{}]{Queue: "approvals", Name: "approve"})
 
 func main() {
 	if len(os.Args) != 2 {

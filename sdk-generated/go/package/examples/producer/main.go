@@ -12,6 +12,12 @@ import (
 	agwp "agwp.dev/go"
 )
 
+type File struct {
+	Path string `json:"path"`
+}
+
+var validate = agwp.JobType[File]{Queue: "validate", Name: "count-lines"}
+
 func main() {
 	client, err := agwp.NewClient(cmp.Or(os.Getenv("AGWP_SERVER"), "http://127.0.0.1:8080"))
 	if err != nil {
@@ -27,11 +33,7 @@ func main() {
 }
 
 func enqueue(ctx context.Context, client *agwp.Client, path string) (*agwp.Job, error) {
-	job, err := client.EnqueueJob(ctx, agwp.EnqueueJobRequest{
-		Queue:     "validate",
-		Payload:   agwp.Object{"path": path},
-		UniqueKey: agwp.Ptr("validate:" + path),
-	})
+	job, err := validate.Enqueue(ctx, client, File{Path: path}, agwp.EnqueueJobRequest{UniqueKey: agwp.Ptr("validate:" + path)})
 	var rejected *agwp.Error
 	if errors.As(err, &rejected) {
 		return nil, fmt.Errorf("%s: %w %v", rejected.Code, err, rejected.FieldErrors)

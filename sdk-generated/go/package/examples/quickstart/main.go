@@ -16,7 +16,7 @@ type Greeting struct {
 	Name string `json:"name"`
 }
 
-var greeting = agwp.Returning[string](agwp.JobType[Greeting]{Queue: "greetings", Name: "greet", Strict: true})
+var greeting = agwp.Returning[string](agwp.JobType[Greeting]{Queue: "greetings", Name: "greet"})
 
 func greet(ctx context.Context, job *agwp.ClaimedJob, payload Greeting) (string, error) {
 	fmt.Fprintln(job.Log(), "greeting", payload.Name)

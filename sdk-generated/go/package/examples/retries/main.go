@@ -12,6 +12,12 @@ import (
 	agwp "agwp.dev/go"
 )
 
+type Report struct {
+	Month string `json:"month"`
+}
+
+var reports = agwp.JobType[Report]{Queue: "reports", Name: "monthly"}
+
 func main() {
 	client, err := agwp.NewClient(cmp.Or(os.Getenv("AGWP_SERVER"), "http://127.0.0.1:8080"))
 	if err != nil {
@@ -31,6 +37,6 @@ func enqueue(ctx context.Context, client *agwp.Client) (*agwp.Job, error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, time.Minute) // For all tries together.
 	defer cancel()
-	// With a RequestId, a lost response is retried too, and creates no second job.
-	return retrying.EnqueueJob(ctx, agwp.EnqueueJobRequest{Queue: "reports", RequestId: agwp.Ptr("report:2026-12")})
+	// Your own RequestId also covers a later call, for example after a crash.
+	return reports.Enqueue(ctx, retrying, Report{Month: "2026-12"}, agwp.EnqueueJobRequest{RequestId: agwp.Ptr("report:2026-12")})
 }

@@ -19,7 +19,7 @@ type Report struct {
 	Lines int `json:"lines"`
 }
 
-var validate = agwp.JobType[File]{Queue: "validate", Strict: true}
+var validate = agwp.Returning[Report](agwp.JobType[File]{Queue: "validate", Name: "count-lines"})
 
 func main() {
 	if err := run(context.Background(), cmp.Or(os.Getenv("AGWP_SERVER"), "http://127.0.0.1:8080")); err != nil {
@@ -33,7 +33,7 @@ func run(ctx context.Context, server string) error {
 		return err
 	}
 	router := agwp.NewRouter()
-	agwp.Handle(router, validate, countLines)
+	agwp.HandleResult(router, validate, countLines)
 	worker, err := router.NewWorker(client, "checker-1", agwp.WithConcurrency(2))
 	if err != nil {
 		return err
@@ -41,13 +41,13 @@ func run(ctx context.Context, server string) error {
 	return worker.RunUntilSignal(ctx)
 }
 
-func countLines(ctx context.Context, job *agwp.ClaimedJob, file File) (*Report, error) {
+func countLines(ctx context.Context, job *agwp.ClaimedJob, file File) (Report, error) {
 	content, err := os.ReadFile(file.Path)
 	if err != nil {
-		return nil, err // The job is retried.
+		return Report{}, err // The job is retried.
 	}
 	if len(content) == 0 {
-		return nil, &agwp.FailedError{Summary: "the file is empty"} // The job is not retried.
+		return Report{}, &agwp.FailedError{Summary: "the file is empty"} // The job is not retried.
 	}
-	return &Report{Lines: bytes.Count(content, []byte("\n"))}, nil
+	return Report{Lines: bytes.Count(content, []byte("\n"))}, nil
 }

@@ -125,7 +125,7 @@ func (d *driver) do(c command) {
 		if err := d.start(c); err != nil {
 			d.tell(event{"event": "invalid", "message": err.Error()})
 		}
-	case "finish", "postpone", "burn", "progress", "log", "step", "children":
+	case "finish", "postpone", "burn", "progress", "log", "step", "children", "step_beside_children":
 		if latest, runs := d.handlers.Load(c.JobID); runs {
 			d.pass(c, latest.(*handler))
 		}
@@ -257,7 +257,11 @@ func (d *driver) handle(ctx context.Context, job *agwp.ClaimedJob, start command
 			switch c.Do {
 			case "step":
 				d.step(ctx, job, c)
-			case "children":
+			case "children", "step_beside_children":
+				if c.Do != "children" {
+					d.startStep(ctx, job, c)
+					c.Name = "parts"
+				}
 				if waiting := d.children(ctx, job, c); waiting != nil && c.Swallow {
 					return agwp.Passed(""), nil
 				} else if waiting != nil {

@@ -15,9 +15,9 @@ type sample struct {
 	Field    string         `json:"field"`
 	Amount   json.Number    `json:"amount,omitempty"`
 	Ratio    *float64       `json:"ratio"`
-	ID       int64          `json:"id"`
-	Text     string         `json:"text"`
-	Time     time.Time      `json:"time"`
+	ID       int64          `json:"id,omitempty"`
+	Text     string         `json:"text,omitempty"`
+	Time     time.Time      `json:"time,omitzero"`
 	Bytes    []byte         `json:"bytes"`
 	Untyped  map[string]any `json:"untyped"`
 	Union    any            `json:"union"`
@@ -70,7 +70,7 @@ func enqueueSample(c command) (event, error) {
 	if err != nil {
 		return nil, err
 	}
-	request, err := agwp.JobType[sample]{Queue: c.Queue, Strict: c.Strict}.Request(payload)
+	request, err := agwp.JobType[sample]{Queue: c.Queue, Lenient: !c.Strict}.Request(payload)
 	if err != nil {
 		return event{"rejected": err.Error()}, nil
 	}

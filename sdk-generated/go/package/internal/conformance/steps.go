@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"math"
 
 	agwp "agwp.dev/go"
 )
@@ -13,15 +14,45 @@ type stepCommand struct {
 	Name    string                   `json:"name"`
 	Jobs    []agwp.EnqueueJobRequest `json:"jobs"`
 	Swallow bool                     `json:"swallow"`
+	Typed   bool                     `json:"typed"`
+	NaN     bool                     `json:"nan"`
 }
 
 func (d *driver) step(ctx context.Context, job *agwp.ClaimedJob, c command) {
+	switch {
+	case c.NaN:
+		runStep(ctx, d, job, c, func() (float64, error) { return math.NaN(), nil })
+	case c.Typed:
+		runStep(ctx, d, job, c, func() (value division, err error) {
+			err = json.Unmarshal(c.Value, &value)
+			return value, err
+		})
+	default:
+		runStep(ctx, d, job, c, func() (json.RawMessage, error) { return c.Value, nil })
+	}
+}
+
+func runStep[T any](ctx context.Context, d *driver, job *agwp.ClaimedJob, c command, function func() (T, error)) {
 	ran := false
-	value, err := agwp.RunStep(ctx, job, c.Name, func(context.Context) (json.RawMessage, error) {
+	value, err := agwp.RunStep(ctx, job, c.Name, func(context.Context) (T, error) {
 		ran = true
-		return c.Value, nil
+		return function()
 	})
 	d.tellStep(c, event{"event": "stepped", "ran": ran, "value": value}, err)
+}
+
+// startStep runs a step in another goroutine, and returns when its function has started or the step has ended.
+func (d *driver) startStep(ctx context.Context, job *agwp.ClaimedJob, c command) {
+	started := make(chan struct{}, 2)
+	go func() {
+		_, _ = agwp.RunStep(ctx, job, c.Name, func(ctx context.Context) (int, error) {
+			d.tell(event{"event": "step_started", "job_id": c.JobID})
+			started <- struct{}{}
+			return 1, awaitFile(ctx, c.Until)
+		})
+		started <- struct{}{}
+	}()
+	<-started
 }
 
 // children returns the signal to wait, or nil if the handler continues.

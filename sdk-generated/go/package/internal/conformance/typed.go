@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"os"
+	"strings"
 	"time"
 
 	agwp "agwp.dev/go"
@@ -20,6 +22,7 @@ type typedCommand struct {
 	SumQueue       string  `json:"sum_queue"`
 	ScriptQueue    string  `json:"script_queue"`
 	SampleQueue    string  `json:"sample_queue"`
+	WireQueue      string  `json:"wire_queue"`
 	Strict         bool    `json:"strict"`
 	Field          string  `json:"field"`
 	A              int     `json:"a"`
@@ -38,8 +41,8 @@ type sum struct {
 
 type script struct {
 	Action string `json:"action"`
-	Until  string `json:"until"`
-	Key    string `json:"key"`
+	Until  string `json:"until,omitempty"`
+	Key    string `json:"key,omitempty"`
 }
 
 var typedCommands = map[string]func(command) (event, error){
@@ -60,7 +63,7 @@ func sumType(queue string) agwp.JobType[sum] {
 }
 
 func enqueueSumIdempotently(c command) (event, error) {
-	client, err := agwp.NewClient(c.Server, agwp.WithIdempotentEnqueue())
+	client, err := agwp.NewClient(c.Server)
 	if err != nil {
 		return nil, err
 	}
@@ -77,14 +80,17 @@ func enqueueSumIdempotently(c command) (event, error) {
 }
 
 func enqueueSum(c command) (event, error) {
+	var options []agwp.ClientOption
 	switch c.Via {
 	case "outbox":
 		row, err := sumType(c.Queue).OutboxJSON(sum{c.A, c.B}, agwp.EnqueueJobRequest{SequenceKey: agwp.Ptr("sums")})
 		return event{"row": row}, err
 	case "idempotent":
 		return enqueueSumIdempotently(c)
+	case "unidentified":
+		options = append(options, agwp.WithoutIdempotentEnqueue())
 	}
-	client, err := agwp.NewClient(c.Server)
+	client, err := agwp.NewClient(c.Server, options...)
 	if err != nil {
 		return nil, err
 	}
@@ -141,9 +147,12 @@ func (d *driver) serve(c command) error {
 		fmt.Fprint(job.Log(), "sum")
 		return payload.A + payload.B, nil
 	})
-	agwp.Handle(router, agwp.JobType[sample]{Queue: c.SampleQueue, Strict: true}, describeSample)
+	agwp.Handle(router, agwp.JobType[sample]{Queue: c.SampleQueue}, describeSample)
 	agwp.Handle(router, agwp.JobType[script]{Queue: c.ScriptQueue}, d.runScript)
 	handleNamed(router, c)
+	if c.WireQueue != "" {
+		handleWireTypes(router, c.WireQueue)
+	}
 	worker, err := router.NewWorker(client, "typed", append(options(c), agwp.WithConcurrency(2), agwp.WithLeaseSeconds(3))...)
 	if err != nil {
 		return err
@@ -179,6 +188,14 @@ func (d *driver) runScript(ctx context.Context, job *agwp.ClaimedJob, s script) 
 		return nil, &agwp.FailedError{Summary: "found 2 problems"}
 	case "error":
 		return nil, errors.New("disk full")
+	case "huge":
+		return strings.Repeat("x", 300_000), nil
+	case "nan":
+		return math.NaN(), nil
+	case "nul":
+		return "a\x00b", nil
+	case "leak":
+		return nil, errors.New(s.Key)
 	case "trace":
 		return trace.SpanContextFromContext(ctx).TraceID().String(), nil
 	case "wait":

@@ -4,11 +4,10 @@ package testhook
 var (
 	// Claim is a func(agwp.Job, io.Writer, any) *agwp.ClaimedJob that builds a claimed job with the given log and step store, and without a server.
 	Claim any
-	// Run is a func(context.Context, agwp.Handler, *agwp.ClaimedJob) (agwp.Outcome, bool) that calls a handler as a worker does. The second
-	// result is whether the handler belongs to a strict job type.
+	// Run is a func(context.Context, agwp.Handler, *agwp.ClaimedJob) agwp.Outcome that calls a handler as a worker does.
 	Run any
 	// WithRoundTripper is a func(http.RoundTripper) agwp.ClientOption that replaces a client's network.
 	WithRoundTripper any
-	// Decode is a func(agwp.Object, any, bool) error that decodes a payload as a worker does. The third argument is the job type's Strict.
+	// Decode is a func(agwp.Object, any) error that decodes a payload as a worker does.
 	Decode any
 )
