@@ -1,6 +1,7 @@
 /** Drives the SDK by lines of JSON, so that one set of tests can hold the SDKs of all languages to the same behaviour. */
 import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { AgwpClient, AgwpError, LostClaim, NoAnswer, Outcome, parseJson, WaitingForChildren, Worker, writeJson } from '@agwp/sdk';
 import type { ClaimedJob } from '@agwp/sdk';
 import type { Command } from './typed-jobs.js';
@@ -25,7 +26,7 @@ function handle(job: ClaimedJob, start: Line): Promise<Outcome> {
         burn(job, line['until']);
         return;
       }
-      if (line['do'] === 'step' || line['do'] === 'children') {
+      if (['step', 'children', 'step_beside_children'].includes(line['do'])) {
         const waits = (waiting: unknown) => (line['swallow'] === true ? resolve(Outcome.passed()) : reject(waiting));
         stepping = stepping.then(() => step(job, line)).catch(waits);
         return;
@@ -54,20 +55,26 @@ function handle(job: ClaimedJob, start: Line): Promise<Outcome> {
   }).finally(() => running.get(job.id)?.job === job && running.delete(job.id));
 }
 
-/** Executes a `step` or `children` command. Rejects only if the job waits. */
+/** Executes a `step`, `children` or `step_beside_children` command. Rejects only if the job waits. */
 async function step(job: ClaimedJob, line: Line): Promise<void> {
   const about = { job_id: job.id, name: line['name'] };
   try {
+    if (line['do'] === 'step_beside_children') {
+      await startStep(job, line['name'], line['until']);
+      await step(job, { ...line, do: 'children', name: 'parts' });
+      return;
+    }
     if (line['do'] === 'children') {
       const children = await job.children(line['name'], fromWire(line['jobs']));
       tell({ event: 'collected', ...about, children: children.map(({ jobId, state, outcome }) => ({ job_id: jobId, state, outcome })) });
       return;
     }
     let ran = false;
-    const value = await job.step(line['name'], () => {
+    const run = () => {
       ran = true;
-      return line['value'];
-    });
+      return line['nan'] === true ? Number.NaN : line['value'];
+    };
+    const value = await (line['typed'] ? job.step(line['name'], run, (await import('./typed-jobs.js')).Division) : job.step(line['name'], run));
     tell({ event: 'stepped', ...about, ran, value: value ?? null });
   } catch (error) {
     if (error instanceof WaitingForChildren) {
@@ -75,6 +82,20 @@ async function step(job: ClaimedJob, line: Line): Promise<void> {
     }
     tell({ event: 'step_error', ...about, message: error instanceof Error ? error.message : String(error) });
   }
+}
+
+/** Resolves when the function of the step has started. The function returns when the file exists. */
+function startStep(job: ClaimedJob, name: string, until: string): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    const run = async () => {
+      resolve(tell({ event: 'step_started', job_id: job.id }));
+      while (!existsSync(until)) {
+        await sleep(20);
+      }
+      return 1;
+    };
+    job.step(name, run).then(resolve, reject);
+  });
 }
 
 function burn(job: ClaimedJob, until: string): void {
@@ -112,7 +133,6 @@ function start(line: Line): void {
     maxAbandonedHandlers: line['max_abandoned_handlers'],
     handler: (job) => handle(job, line),
     listener: {
-      handlerFailed: (job, thrown) => console.error(`job ${job.jobId}:`, thrown),
       reported: (job, outcome) => tell({ event: 'reported', job_id: job.jobId, outcome: outcome.verdict }),
       lost: (job, why) => tell({ event: 'lost', job_id: job.jobId, why }),
       released: (job) => tell({ event: 'released', job_id: job.jobId }),
@@ -212,6 +232,7 @@ lines.on('line', (text) => {
     case 'burn':
     case 'step':
     case 'children':
+    case 'step_beside_children':
       running.get(line['job_id'])?.obey(line);
       break;
     case 'progress':

@@ -17,7 +17,7 @@ const schema = z.object({
   id: z.bigint().optional(),
   text: z.string().optional(),
   time: z.date().optional(),
-  bytes: z.instanceof(ArrayBuffer).optional(),
+  bytes: z.base64().optional(),
   untyped: z.record(z.string(), z.unknown()).optional(),
   union: z.union([z.instanceof(Subscribe), z.instanceof(Unsubscribe)]).optional(),
 });
@@ -28,14 +28,14 @@ const BUILDERS: Record<string, (value: string) => unknown> = {
   id: BigInt,
   text: String,
   time: (value) => new Date(Number(value)),
-  bytes: (value) => new TextEncoder().encode(value).buffer,
+  bytes: (value) => Buffer.from(value).toString('base64'),
   untyped: (value) => ({ n: Number.isSafeInteger(Number(value)) ? Number(value) : BigInt(value) }),
   union: (value) => new Unsubscribe(value),
 };
 const types = new Map<string, JobType<Sample>>();
 
 export function sampleType(queue: string, strict: boolean): JobType<Sample> {
-  const type = types.get(`${queue} ${strict}`) ?? defineJob({ queue, schema, strict });
+  const type = types.get(`${queue} ${strict}`) ?? (strict ? defineJob({ queue, schema }) : defineJob({ queue, schema, strict: false }));
   types.set(`${queue} ${strict}`, type);
   return type;
 }
@@ -52,6 +52,6 @@ export async function enqueueSample(client: AgwpClient, order: { queue: string; 
   }
 }
 
-export function describeSample({ ratio, id, text, time, untyped }: Sample): string {
-  return String(ratio ?? id ?? text ?? time?.getTime() ?? untyped?.n);
+export function describeSample({ ratio, id, text, time, bytes, untyped }: Sample): string {
+  return String(ratio ?? id ?? text ?? time?.getTime() ?? untyped?.n ?? Buffer.from(bytes ?? '', 'base64'));
 }

@@ -8,22 +8,23 @@ import { context, trace } from '@opentelemetry/api';
 import { AsyncLocalStorageContextManager } from '@opentelemetry/context-async-hooks';
 import { z } from 'zod';
 import { describeSample, enqueueSample, sampleType } from './sample.js';
+import { handleWireTypes } from './wire-types.js';
 
 export type Command = { id: unknown; server: string } & (
-  | { do: 'enqueue_sum'; queue: string; a: number; b: number; priority?: number; via?: 'outbox' | 'idempotent' }
+  | { do: 'enqueue_sum'; queue: string; a: number; b: number; priority?: number; via?: 'outbox' | 'idempotent' | 'unidentified' }
   | { do: 'enqueue_sample'; queue: string; strict: boolean; field: string; value: string }
   | { do: 'await_job'; job_id: string; timeout_seconds: number }
   | { do: 'enqueue_named'; queue: string; type: string; a: number; b: number }
   | { do: 'await_result'; queue: string; type: string; job_id: string; timeout_seconds: number }
   | { do: 'sign'; statement: string; key: string }
   | { do: 'verify'; envelope: string; key: string }
-  | { do: 'serve'; sum_queue: string; script_queue: string; sample_queue: string; grace_seconds: number }
+  | { do: 'serve'; sum_queue: string; script_queue: string; sample_queue: string; wire_queue?: string; grace_seconds: number }
 );
 type Emit = (event: Record<string, unknown>) => void;
 
 const Script = z.object({ action: z.string(), until: z.string().default(''), key: z.string().default('') });
 const Operands = z.object({ a: z.int(), b: z.int() });
-const Division = z.object({ quotient: z.int(), remainder: z.int() });
+export const Division = z.object({ quotient: z.int(), remainder: z.int() });
 const sumOn = (queue: string) => defineJob({ queue, schema: Operands, defaults: { priority: 7, maxAttempts: 3 } });
 const productOn = (queue: string) => defineJob({ queue, type: 'product', schema: Operands, result: z.int() });
 const quotientOn = (queue: string) => defineJob({ queue, type: 'quotient', schema: Operands, result: Division });
@@ -44,14 +45,14 @@ async function perform(command: Command, emit: Emit): Promise<object> {
       if (via === 'outbox') {
         return { row: sumOn(queue).outboxJson({ a, b }, { sequenceKey: 'sums' }) };
       }
+      const client = new AgwpClient(command.server, via === 'unidentified' ? { idempotentEnqueue: false } : {});
       if (via === 'idempotent') {
-        const client = new AgwpClient(command.server, { idempotentEnqueue: true });
         const request = sumOn(queue).request({ a, b });
         const { jobId } = await client.enqueueJob(request);
         await client.enqueueJobs({ jobs: [request, request] });
         return { job_id: jobId };
       }
-      return { job_id: (await new AgwpClient(command.server).enqueue(sumOn(queue), { a, b }, { priority })).jobId };
+      return { job_id: (await client.enqueue(sumOn(queue), { a, b }, { priority })).jobId };
     }
     case 'enqueue_sample':
       return enqueueSample(new AgwpClient(command.server), command);
@@ -91,9 +92,14 @@ async function perform(command: Command, emit: Emit): Promise<object> {
         })
         .handle(sampleType(command.sample_queue, true), describeSample)
         .handle(defineJob({ queue: command.script_queue, schema: Script }), (script, job) => runScript(script, job, emit));
+      if (command.wire_queue !== undefined) {
+        handleWireTypes(router, command.wire_queue);
+      }
       const options = { label: 'typed', router, concurrency: 2, leaseSeconds: 3, graceSeconds: command.grace_seconds };
-      await new Worker(new AgwpClient(command.server), options).runUntilSignal();
-      return process.exit(0);
+      return new Worker(new AgwpClient(command.server), options).runUntilSignal().then(
+        () => process.exit(0),
+        () => process.exit(1),
+      );
     }
   }
 }
@@ -148,6 +154,14 @@ async function runScript({ action, until, key }: z.output<typeof Script>, job: C
       throw new JobFailed('found 2 problems');
     case 'error':
       throw new Error('disk full');
+    case 'leak':
+      throw new Error(key);
+    case 'huge':
+      return 'x'.repeat(300_000);
+    case 'nan':
+      return Number.NaN;
+    case 'nul':
+      return 'a\0b';
     case 'trace':
       return trace.getSpanContext(context.active())?.traceId;
     case 'wait':

@@ -17,7 +17,7 @@ export class Caller {
     #limits;
     #idempotentEnqueue;
     #warnIgnoredFields;
-    constructor(transport, limits, idempotentEnqueue = false) {
+    constructor(transport, limits, idempotentEnqueue = true) {
         this.#idempotentEnqueue = idempotentEnqueue;
         this.#transport = transport;
         this.#limits = limitsOf(limits, LIMITS_DEFAULT);

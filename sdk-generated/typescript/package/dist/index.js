@@ -10,5 +10,5 @@ export { UnfencedServer } from './errors.js';
 export { Outcome } from './worker/outcome.js';
 export { openTelemetry } from './worker/open-telemetry.js';
 export { JobFailed, Router } from './worker/router.js';
-export { WaitingForChildren } from './worker/steps.js';
+export { InvalidStepError, WaitingForChildren } from './worker/steps.js';
 export { ClaimedJob, Worker } from './worker/worker.js';

@@ -4,6 +4,7 @@ import { checked } from './check.js';
 import { writeJson } from './json.js';
 import { EnqueueJobRequestToJSON } from './models/EnqueueJobRequest.js';
 import { roundTripCheck } from './round-trip.js';
+import { requestViolation } from './server-limits.js';
 import { SHAPES } from './shapes.js';
 /**
  * Defines a job type for producers and workers. Specify the payload type with a `schema`, or as in `defineJob<{ name: string }>(...)`.
@@ -12,7 +13,7 @@ import { SHAPES } from './shapes.js';
  */
 export function defineJob(definition) {
     const given = definition;
-    const { queue, type, schema, result, defaults = {}, strict = false, } = checked({ name: 'the definition of a job type', fields: ['queue', 'type', 'schema', 'result', 'defaults', 'strict'] }, given);
+    const { queue, type, schema, result, defaults = {}, strict = true, } = checked({ name: 'the definition of a job type', fields: ['queue', 'type', 'schema', 'result', 'defaults', 'strict'] }, given);
     if (typeof queue !== 'string' || !/^[A-Za-z0-9._:-]{1,128}$/.test(queue)) {
         throw new TypeError(`queue must be 1..128 characters of A-Z a-z 0-9 . _ : -, got ${queue}`);
     }
@@ -35,6 +36,13 @@ export function defineJob(definition) {
         checkRoundTrip(payload);
         return { ...base, ...checked({ name: `the overrides of ${queue}`, fields }, overrides), queue, ...named, payload };
     };
-    const outboxJson = (payload, overrides) => writeJson(EnqueueJobRequestToJSON(request(payload, overrides)));
+    const outboxJson = (payload, overrides) => {
+        const job = request(payload, overrides);
+        const violation = requestViolation(job);
+        if (violation !== undefined) {
+            throw new TypeError(`the server would reject the job for queue ${queue}: ${violation}`);
+        }
+        return writeJson(EnqueueJobRequestToJSON(job));
+    };
     return { queue, type, schema, result, strict, request, outboxJson };
 }

@@ -2,8 +2,7 @@
 
 import { parseJson, writeJson } from './json.js';
 import { checkedMessage } from './requests.js';
-import { lostClaim } from './worker/server-steps.js';
-import { WaitingForChildren } from './worker/steps.js';
+import { lostClaim, WaitingForChildren } from './worker/steps.js';
 /** @internal Stores steps in memory, for tests of handlers. */
 export class MemorySteps {
     values;
@@ -22,6 +21,9 @@ export class MemorySteps {
     }
     async find(name) {
         this.#requireHeld();
+        if (this.#results.has(name)) {
+            return { wait: true };
+        }
         return this.values.has(name) ? this.#stored(name) : undefined;
     }
     async save(name, { value }) {
@@ -31,6 +33,9 @@ export class MemorySteps {
     }
     async children(name, jobs) {
         this.#requireHeld();
+        if (this.values.has(name)) {
+            return undefined;
+        }
         const requests = jobs.map((job) => checkedMessage('EnqueueJobRequest', job));
         this.requests.set(name, requests);
         if (jobs.length > 0 && !this.#results.has(name)) {
@@ -42,6 +47,9 @@ export class MemorySteps {
             throw new RangeError(`step ${name} has ${jobs.length} children, but the test supplies ${results.length} results`);
         }
         return requests.map((request, index) => this.#child(request, results[index]));
+    }
+    onLost(listener) {
+        this.#stop.signal.addEventListener('abort', listener);
     }
     #requireHeld() {
         if (this.#stop.signal.aborted) {

@@ -12,7 +12,8 @@ export class RecordingClient extends AgwpClient {
     #recorded;
     constructor() {
         const recorded = [];
-        super('http://recording.invalid', {}, async (url, sent) => respond(`${sent.method} ${new URL(url).pathname}`, String(sent.body), recorded));
+        // Random request IDs would make the recorded requests differ between runs.
+        super('http://recording.invalid', { idempotentEnqueue: false }, async (url, sent) => respond(`${sent.method} ${new URL(url).pathname}`, String(sent.body), recorded));
         this.#recorded = recorded;
     }
     /** The requests in the order in which they were enqueued, as a server would have received them. */

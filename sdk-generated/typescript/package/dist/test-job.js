@@ -5,12 +5,13 @@ import { Buffer } from 'node:buffer';
 import { checked } from './check.js';
 import { parseJson, writeJson } from './json.js';
 import { MemorySteps } from './memory-steps.js';
-import { violation } from './server-limits.js';
+import { jsonViolation, textViolation } from './server-limits.js';
 import { SHAPES } from './shapes.js';
 import { warn } from './warnings.js';
-import { Outcome } from './worker/outcome.js';
-import { Router, STRICT_JOBS } from './worker/router.js';
-import { ClaimedJob, outcomeOf } from './worker/worker.js';
+import { outcomeOf } from './worker/attempt.js';
+import { Outcome, TEXT_CHARS_MAX } from './worker/outcome.js';
+import { LENIENT_JOBS, Router } from './worker/router.js';
+import { ClaimedJob } from './worker/worker.js';
 class TestClaim {
     job;
     stop = new AbortController();
@@ -70,10 +71,10 @@ export class TestJob extends ClaimedJob {
         return this.#store.isWaiting;
     }
     /**
-     * Runs a router with its middleware, or an untyped handler, on this job. It warns if the server would reject the payload or the outcome, for
-     * example for a result over 256 KiB or a string with U+0000.
+     * Runs a router with its middleware, or an untyped handler, on this job.
      *
-     * @throws AssertionError instead of the warning, with the option `strict` or if the handler's job type is strict
+     * @throws AssertionError if the server would reject the payload, summary or message, for example for U+0000. With `strict: false`, here or in
+     *   the handler's job type, that causes a warning instead
      */
     async run(handler, options = {}) {
         const { strict } = checked({ name: 'the options of run', fields: ['strict'] }, options);
@@ -83,9 +84,9 @@ export class TestJob extends ClaimedJob {
         });
         // A worker ignores whatever the handler does after the release.
         const outcome = this.isWaiting ? Outcome.postpone(0) : returned;
-        const problem = violation(this.payload, outcome);
+        const problem = jsonViolation('payload', this.payload) ?? textViolation('the summary or message', outcome.text ?? '', TEXT_CHARS_MAX);
         if (problem !== undefined) {
-            (strict || STRICT_JOBS.has(this) ? fail : warn)(problem);
+            ((strict ?? !LENIENT_JOBS.has(this)) ? fail : warn)(`the server would reject the job: ${problem}`);
         }
         return { outcome, error, log: Buffer.concat(this.#claim.chunks).toString(), progress: [...this.#claim.updates] };
     }

@@ -11,6 +11,10 @@ export function warn(message, detail) {
         console.warn(`AgwpWarning: ${message}`);
     }
 }
+/** Emits a process warning of the type `AgwpError`, which stands for the error level. For workers only. */
+export function logError(message, detail) {
+    process.emitWarning(message, { type: 'AgwpError', detail });
+}
 /** Returns a function that warns at most once a minute. */
 export function throttledWarning() {
     let nextMs = 0;

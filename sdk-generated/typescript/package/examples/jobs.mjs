@@ -1,6 +1,6 @@
 // tag::jobs
 import { defineJob, Router } from '@agwp/sdk';
 
-export const Greet = defineJob({ queue: 'greetings', type: 'greet', strict: true });
+export const Greet = defineJob({ queue: 'greetings', type: 'greet' });
 export const router = new Router().handle(Greet, ({ name }) => `Hello, ${name}`);
 // end::jobs

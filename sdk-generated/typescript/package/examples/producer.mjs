@@ -1,13 +1,10 @@
 // tag::producer
-import { AgwpClient, AgwpError } from '@agwp/sdk';
+import { AgwpClient, AgwpError, defineJob } from '@agwp/sdk';
 
+const CheckFile = defineJob({ queue: 'validate', type: 'check-file' });
 const client = new AgwpClient(process.env.AGWP_SERVER ?? 'http://127.0.0.1:8080');
 try {
-  const job = await client.enqueueJob({
-    queue: 'validate',
-    payload: { path: 'package.json' },
-    uniqueKey: 'validate:package.json',
-  });
+  const job = await client.enqueue(CheckFile, { path: 'package.json' }, { uniqueKey: 'check-file:package.json' });
   console.log(job.jobId, job.state);
 } catch (error) {
   if (!(error instanceof AgwpError)) throw error;

@@ -2,7 +2,7 @@
 import { AgwpClient, defineJob, Router, unchecked, Worker } from '@agwp/sdk';
 
 /** @type {import('@agwp/sdk').JobType<{ name: string }, { name: string }, string>} */
-const Greet = defineJob({ queue: 'greetings', type: 'greet', result: unchecked(), strict: true });
+const Greet = defineJob({ queue: 'greetings', type: 'greet', result: unchecked() });
 
 const client = new AgwpClient(process.env.AGWP_SERVER ?? 'http://127.0.0.1:8080');
 const { jobId } = await client.enqueue(Greet, { name: 'Ada' });

@@ -1,12 +1,16 @@
 import { readdir } from 'node:fs/promises';
-import { Outcome } from '@agwp/sdk';
+import { defineJob, JobFailed, Router } from '@agwp/sdk';
+import { z } from 'zod';
 
 // tag::steps
-/** @type {import('@agwp/sdk').JobHandler} */
-export async function checkDirectory(job) {
-  const names = await job.step('list', () => readdir(job.payload.directory));
-  const requests = names.map((name) => ({ queue: 'validate', payload: { path: `${job.payload.directory}/${name}` } }));
+export const CheckFile = defineJob({ queue: 'validate', type: 'check-file', schema: z.object({ path: z.string() }) });
+export const CheckDirectory = defineJob({ queue: 'directories', type: 'check-directory', schema: z.object({ directory: z.string() }) });
+
+export const router = new Router().handle(CheckDirectory, async ({ directory }, job) => {
+  const names = await job.step('list', () => readdir(directory), z.array(z.string()));
+  const requests = names.map((name) => CheckFile.request({ path: `${directory}/${name}` }));
   const children = await job.children('check', requests);
-  return children.every((child) => child.outcome === 'passed') ? Outcome.passed() : Outcome.failed('a file is invalid');
-}
+  const invalid = names.filter((_name, index) => children[index].outcome !== 'passed');
+  if (invalid.length > 0) throw new JobFailed(`these files did not pass: ${invalid.join(', ')}`);
+});
 // end::steps

@@ -7,7 +7,6 @@ const Divide = defineJob({
   type: 'divide',
   schema: z.object({ a: z.number(), b: z.number() }),
   result: z.object({ quotient: z.number() }),
-  strict: true,
   defaults: { maxAttempts: 3 },
 });
 

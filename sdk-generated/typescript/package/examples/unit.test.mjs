@@ -5,7 +5,7 @@ import { defineJob, Router } from '@agwp/sdk';
 import { TestJob } from '@agwp/sdk/testing';
 
 // Import these from your application.
-const Greet = defineJob({ queue: 'greetings', strict: true });
+const Greet = defineJob({ queue: 'greetings', type: 'greet' });
 const router = new Router().handle(Greet, ({ name }, job) => {
   job.log.write(`greeting ${name}`);
   return { greeting: `Hello, ${name}` };

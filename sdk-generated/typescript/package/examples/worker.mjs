@@ -1,17 +1,15 @@
 // tag::worker
 import { readFile } from 'node:fs/promises';
-import { AgwpClient, Outcome, Worker } from '@agwp/sdk';
+import { AgwpClient, defineJob, JobFailed, Router, Worker } from '@agwp/sdk';
 
-const client = new AgwpClient(process.env.AGWP_SERVER ?? 'http://127.0.0.1:8080');
-const worker = new Worker(client, {
-  label: 'checker-1',
-  queues: ['validate'],
-  concurrency: 2,
-  handler: async (job) => {
-    job.progress(50, `reading ${job.payload.path}`);
-    const text = await readFile(job.payload.path, { encoding: 'utf8', signal: job.signal });
-    return text === '' ? Outcome.failed('the file is empty') : Outcome.passed(`${text.split('\n').length} lines`);
-  },
+/** @type {import('@agwp/sdk').JobType<{ path: string }>} */
+const CheckFile = defineJob({ queue: 'validate', type: 'check-file' });
+const router = new Router().handle(CheckFile, async ({ path }, job) => {
+  job.progress(50, `reading ${path}`);
+  const text = await readFile(path, { encoding: 'utf8', signal: job.signal });
+  if (text === '') throw new JobFailed('the file is empty');
+  return { lines: text.split('\n').length };
 });
-await worker.runUntilSignal();
+const client = new AgwpClient(process.env.AGWP_SERVER ?? 'http://127.0.0.1:8080');
+await new Worker(client, { label: 'checker-1', router, concurrency: 2 }).runUntilSignal();
 // end::worker

@@ -52,7 +52,7 @@ export class Caller {
   readonly #idempotentEnqueue: boolean;
   #warnIgnoredFields: Plan['warnIgnoredFields'];
 
-  constructor(transport: Transport, limits: Partial<Limits>, idempotentEnqueue = false) {
+  constructor(transport: Transport, limits: Partial<Limits>, idempotentEnqueue = true) {
     this.#idempotentEnqueue = idempotentEnqueue;
     this.#transport = transport;
     this.#limits = limitsOf(limits, LIMITS_DEFAULT);

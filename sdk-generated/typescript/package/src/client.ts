@@ -31,7 +31,7 @@ export interface ClientOptions {
   caFile?: string | undefined;
   /**
    * Gives each enqueued job a random `requestId`, unless the job has one, and therefore retries an enqueue after a lost response.
-   * Defaults to false.
+   * Defaults to true.
    */
   idempotentEnqueue?: boolean;
 }

@@ -1,17 +1,33 @@
 import type { PayloadSchema, Validated } from './job-type.js';
+import { parseTime } from './rfc3339.js';
 
 type Issue = NonNullable<Validated<unknown>['issues']>[number];
 type Decoded<T> = Validated<T> | Promise<Validated<T>>;
 
+/** The end of a message in which a validator, such as Valibot, ArkType or Zod 3, quotes the value. */
+const QUOTED_VALUE = /\b(received|was|actual):? ["'`{[\d-].*?(\)?)$/is;
+/** A shorter value is likely to occur in a message by chance. */
+const MASKED_CHARS_MIN = 4;
+
 /**
  * Decodes parsed JSON with a schema, and leaves the JSON unchanged. The result is a promise only if the schema is async.
- *
- * JSON cannot distinguish a bigint from a number, or a Date from a string. If the schema rejects such a value, the other type is tried.
+ * The messages of its issues contain no values.
  */
 export function decode<T>(schema: PayloadSchema<unknown, T> | undefined, json: unknown): Decoded<T> {
   if (schema === undefined) {
     return { value: copy(json, []) as T };
   }
+  return andThen(validateEitherType(schema, json), (decoded) => {
+    if (decoded.issues) {
+      return { issues: Array.from(decoded.issues, (issue) => withoutValue(issue, json)) };
+    }
+    const path = roundedPath(json, decoded.value);
+    return path === undefined ? decoded : { issues: [{ message: 'a number would round this integer; expected a schema for a bigint', path }] };
+  });
+}
+
+/** JSON cannot distinguish a bigint from a number, or a Date from a string. If the schema rejects such a value, the other type is tried. */
+function validateEitherType<T>(schema: PayloadSchema<unknown, T>, json: unknown): Decoded<T> {
   const validate = (paths: string[][]) => schema['~standard'].validate(copy(json, paths));
   return andThen(validate([]), (first) => {
     const paths = first.issues?.map(pathOf).filter((path) => otherType(valueAt(json, path)) !== undefined) ?? [];
@@ -41,6 +57,31 @@ function andThen<T>(decoded: Decoded<T>, next: (validated: Validated<T>) => Deco
   return isPending(decoded) ? decoded.then(next) : next(decoded);
 }
 
+function withoutValue(issue: Issue, json: unknown): Issue {
+  const path = pathOf(issue);
+  const value = valueAt(json, path);
+  const text = ['string', 'number', 'bigint'].includes(typeof value) ? String(value) : '';
+  const message = issue.message.replace(QUOTED_VALUE, '$1 ***$2');
+  return { message: text.length < MASKED_CHARS_MIN ? message : message.replaceAll(text, '***'), path };
+}
+
+/** Returns the path of an integer that the schema has rounded, as `z.coerce.number()` does. */
+function roundedPath(json: unknown, decoded: unknown): string[] | undefined {
+  if (typeof json === 'bigint') {
+    return decoded === Number(json) && otherType(json) === undefined ? [] : undefined;
+  }
+  if (typeof json !== 'object' || json === null || typeof decoded !== 'object' || decoded === null) {
+    return undefined;
+  }
+  for (const [key, value] of Object.entries(json)) {
+    const path = roundedPath(value, (decoded as Record<string, unknown>)[key]);
+    if (path !== undefined) {
+      return [key, ...path];
+    }
+  }
+  return undefined;
+}
+
 function pathOf({ path = [] }: Issue): string[] {
   return Array.from(path, (segment) => String(typeof segment === 'object' ? segment.key : segment));
 }
@@ -55,7 +96,7 @@ function otherType(value: unknown): unknown {
     return String(Number(value)) === String(value) ? Number(value) : undefined;
   }
   if (typeof value === 'string') {
-    return new Date(value).toJSON() === value ? new Date(value) : undefined;
+    return parseTime(value);
   }
   return Number.isSafeInteger(value) ? BigInt(value as number) : undefined;
 }

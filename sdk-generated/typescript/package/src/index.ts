@@ -11,6 +11,6 @@ export { openTelemetry } from './worker/open-telemetry.js';
 export type { OpenTelemetryApi } from './worker/open-telemetry.js';
 export { JobFailed, Router } from './worker/router.js';
 export type { HandlerReturn, Middleware, TypedHandler } from './worker/router.js';
-export { WaitingForChildren } from './worker/steps.js';
+export { InvalidStepError, WaitingForChildren } from './worker/steps.js';
 export { ClaimedJob, Worker } from './worker/worker.js';
 export type { JobHandler, LogWriter, RouterWorkerOptions, WorkerListener, WorkerOptions } from './worker/worker.js';

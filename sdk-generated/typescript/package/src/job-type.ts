@@ -3,6 +3,7 @@ import { writeJson } from './json.js';
 import { EnqueueJobRequestToJSON } from './models/EnqueueJobRequest.js';
 import type { EnqueueJobRequest } from './models/EnqueueJobRequest.js';
 import { roundTripCheck } from './round-trip.js';
+import { requestViolation } from './server-limits.js';
 import { SHAPES } from './shapes.js';
 
 /** The part of [Standard Schema](https://standardschema.dev) v1 that the SDK uses. Zod, Valibot and ArkType implement it. */
@@ -48,13 +49,13 @@ export type AsJson<T> = unknown extends T
         ? readonly AsJson<Item>[]
         : { [Key in keyof T]: AsJson<T[Key]> };
 
-/** The argument of {@link defineJob} with `strict`. A payload type that is not plain JSON, or differs from the handler's, requires a schema. */
+/** The argument of {@link defineJob} by default. A payload type that is not plain JSON, or differs from the handler's, requires a schema. */
 export type StrictJobDefinition<Input, Output = Input, Returned = unknown, Result = Returned> = JobDefinition<Input, Output, Returned, Result> & {
   /**
-   * Rejects a payload that a handler would not receive as it was sent, or that the schema rejects. Otherwise, the first payload that would change
-   * causes a warning. A `TestJob` that runs the handler of a strict type is strict too.
+   * Rejects a payload that a handler would not receive as it was sent, or that the schema rejects. Defaults to true. With false, the first payload
+   * that would change causes a warning, and a `TestJob` only warns of the server's limits.
    */
-  strict: boolean;
+  strict?: boolean;
 } & ([Input] extends [AsJson<Input> & Output] ? unknown : { schema: PayloadSchema<Input, Output> });
 
 /**
@@ -80,6 +81,8 @@ export interface DefinedJobType<Input, Output = Input, Returned = unknown, Resul
   /**
    * Returns the JSON for the `request` column of an outbox row, which `agwp-server relay` enqueues after your transaction commits. The arguments and
    * errors are those of `request`.
+   *
+   * @throws TypeError also if the server would reject the job, for example for U+0000 or a payload over 256 KiB
    */
   readonly outboxJson: (payload: Input, overrides?: JobFields) => string;
 }
@@ -90,7 +93,7 @@ export interface DefinedJobType<Input, Output = Input, Returned = unknown, Resul
  * @throws TypeError if the queue, the type or a schema is invalid, or a field is unknown
  */
 export function defineJob<Input extends object = Record<string, unknown>, Output = Input, Returned = unknown, Result = Returned>(
-  definition: (JobDefinition<Input, Output, Returned, Result> & { strict?: false }) | StrictJobDefinition<Input, Output, Returned, Result>,
+  definition: (JobDefinition<Input, Output, Returned, Result> & { strict: false }) | StrictJobDefinition<Input, Output, Returned, Result>,
 ): DefinedJobType<Input, Output, Returned, Result> {
   const given: JobDefinition<Input, Output, Returned, Result> & { strict?: boolean } = definition;
   const {
@@ -99,7 +102,7 @@ export function defineJob<Input extends object = Record<string, unknown>, Output
     schema,
     result,
     defaults = {},
-    strict = false,
+    strict = true,
   } = checked({ name: 'the definition of a job type', fields: ['queue', 'type', 'schema', 'result', 'defaults', 'strict'] }, given);
   if (typeof queue !== 'string' || !/^[A-Za-z0-9._:-]{1,128}$/.test(queue)) {
     throw new TypeError(`queue must be 1..128 characters of A-Z a-z 0-9 . _ : -, got ${queue}`);
@@ -123,6 +126,13 @@ export function defineJob<Input extends object = Record<string, unknown>, Output
     checkRoundTrip(payload);
     return { ...base, ...checked({ name: `the overrides of ${queue}`, fields }, overrides), queue, ...named, payload };
   };
-  const outboxJson = (payload: Input, overrides?: JobFields): string => writeJson(EnqueueJobRequestToJSON(request(payload, overrides)));
+  const outboxJson = (payload: Input, overrides?: JobFields): string => {
+    const job = request(payload, overrides);
+    const violation = requestViolation(job);
+    if (violation !== undefined) {
+      throw new TypeError(`the server would reject the job for queue ${queue}: ${violation}`);
+    }
+    return writeJson(EnqueueJobRequestToJSON(job));
+  };
   return { queue, type, schema, result, strict, request, outboxJson };
 }

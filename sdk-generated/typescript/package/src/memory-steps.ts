@@ -2,8 +2,7 @@ import { parseJson, writeJson } from './json.js';
 import type { EnqueueJobRequest } from './models/EnqueueJobRequest.js';
 import type { Job } from './models/Job.js';
 import { checkedMessage } from './requests.js';
-import { lostClaim } from './worker/server-steps.js';
-import { WaitingForChildren } from './worker/steps.js';
+import { lostClaim, WaitingForChildren } from './worker/steps.js';
 import type { StepStore, StoredStep } from './worker/steps.js';
 
 /** What happened before the attempt that a `TestJob` simulates. */
@@ -38,6 +37,9 @@ export class MemorySteps implements StepStore {
 
   async find(name: string): Promise<StoredStep | undefined> {
     this.#requireHeld();
+    if (this.#results.has(name)) {
+      return { wait: true };
+    }
     return this.values.has(name) ? this.#stored(name) : undefined;
   }
 
@@ -47,8 +49,11 @@ export class MemorySteps implements StepStore {
     return this.#stored(name);
   }
 
-  async children(name: string, jobs: EnqueueJobRequest[]): Promise<Job[]> {
+  async children(name: string, jobs: EnqueueJobRequest[]): Promise<Job[] | undefined> {
     this.#requireHeld();
+    if (this.values.has(name)) {
+      return undefined;
+    }
     const requests = jobs.map((job) => checkedMessage('EnqueueJobRequest', job) as EnqueueJobRequest);
     this.requests.set(name, requests);
     if (jobs.length > 0 && !this.#results.has(name)) {
@@ -60,6 +65,10 @@ export class MemorySteps implements StepStore {
       throw new RangeError(`step ${name} has ${jobs.length} children, but the test supplies ${results.length} results`);
     }
     return requests.map((request, index) => this.#child(request, results[index]));
+  }
+
+  onLost(listener: () => void): void {
+    this.#stop.signal.addEventListener('abort', listener);
   }
 
   #requireHeld(): void {

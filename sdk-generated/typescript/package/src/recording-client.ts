@@ -15,7 +15,10 @@ export class RecordingClient extends AgwpClient {
 
   constructor() {
     const recorded: Fields[] = [];
-    super('http://recording.invalid', {}, async (url, sent) => respond(`${sent.method} ${new URL(url).pathname}`, String(sent.body), recorded));
+    // Random request IDs would make the recorded requests differ between runs.
+    super('http://recording.invalid', { idempotentEnqueue: false }, async (url, sent) =>
+      respond(`${sent.method} ${new URL(url).pathname}`, String(sent.body), recorded),
+    );
     this.#recorded = recorded;
   }
 

@@ -1,3 +1,5 @@
+import { maskSecrets } from './mask.js';
+
 /** A token, or a function that gives it, asked before each request, so that a changed token is used from then on. */
 export type Token = string | (() => string | Promise<string>);
 
@@ -27,6 +29,11 @@ export class Bearer {
     const token = typeof this.#token === 'string' ? this.#token : await given(this.#token);
     this.#latest = token;
     return { Authorization: `Bearer ${token}` };
+  }
+
+  /** Masks the current token, and passwords in URLs. */
+  mask(text: string): string {
+    return maskSecrets(text, typeof this.#token === 'string' ? this.#token : this.#latest);
   }
 
   /** The one that was sent last, for a thread, which cannot ask a function of this one. */

@@ -10,6 +10,11 @@ export function warn(message: string, detail?: string): void {
   }
 }
 
+/** Emits a process warning of the type `AgwpError`, which stands for the error level. For workers only. */
+export function logError(message: string, detail?: string): void {
+  process.emitWarning(message, { type: 'AgwpError', detail });
+}
+
 /** Returns a function that warns at most once a minute. */
 export function throttledWarning(): (message: string) => void {
   let nextMs = 0;

@@ -118,7 +118,7 @@ test('a_uint64_survives_intact', async (t) => {
 
 test('absent_stays_absent_and_is_never_sent_as_null', async (t) => {
   const stub = await aStub(t, (_seen, response) => answerJson(response, JOB));
-  const client = aClient(stub.url);
+  const client = new AgwpClient(stub.url, { idempotentEnqueue: false });
 
   await client.enqueueJob({ queue: 'q', payload: undefined, uniqueKey: null as unknown as string });
   await client.completeJob('j1', { worker: 'w1', outcome: 'passed' });
@@ -165,6 +165,7 @@ test('a_lost_answer_is_repeated_only_where_that_is_safe', async (t) => {
     calls++ === 0 ? response.socket?.destroy() : answerJson(response, `{"jobs":[],"results":[],${JOB.slice(1)}`),
   );
   const client = aClient(stub.url);
+  const withoutIds = new AgwpClient(stub.url, { idempotentEnqueue: false });
   const w1 = { worker: 'w1' };
   for (const [safe, name, call] of [
     [true, 'getJob', () => client.getJob('j')],
@@ -173,10 +174,12 @@ test('a_lost_answer_is_repeated_only_where_that_is_safe', async (t) => {
     [true, 'cancelJob', () => client.cancelJob('j')],
     [true, 'updateQueue', () => client.updateQueue('q', { paused: true })],
     [true, 'claimJob', () => client.claimJob({ queues: ['q'], ...w1 })],
-    [true, 'enqueueJob with a key', () => client.enqueueJob({ queue: 'q', uniqueKey: 'k' })],
-    [false, 'enqueueJob', () => client.enqueueJob({ queue: 'q' })],
-    [true, 'enqueueJobs with keys', () => client.enqueueJobs({ jobs: [{ queue: 'q', uniqueKey: 'k' }] })],
-    [false, 'enqueueJobs', () => client.enqueueJobs({ jobs: [{ queue: 'q', uniqueKey: 'k' }, { queue: 'q' }] })],
+    [true, 'enqueueJob by default', () => client.enqueueJob({ queue: 'q' })],
+    [true, 'enqueueJobs by default', () => client.enqueueJobs({ jobs: [{ queue: 'q' }] })],
+    [true, 'enqueueJob with a key', () => withoutIds.enqueueJob({ queue: 'q', uniqueKey: 'k' })],
+    [false, 'enqueueJob', () => withoutIds.enqueueJob({ queue: 'q' })],
+    [true, 'enqueueJobs with keys', () => withoutIds.enqueueJobs({ jobs: [{ queue: 'q', uniqueKey: 'k' }] })],
+    [false, 'enqueueJobs', () => withoutIds.enqueueJobs({ jobs: [{ queue: 'q', uniqueKey: 'k' }, { queue: 'q' }] })],
     [true, 'completeJob with a token', () => client.completeJob('j', { ...w1, outcome: 'passed', fencingToken: 1 })],
     [false, 'completeJob with 0', () => client.completeJob('j', { ...w1, outcome: 'passed', fencingToken: 0 })],
     [false, 'completeJob', () => client.completeJob('j', { ...w1, outcome: 'passed' })],

@@ -25,6 +25,13 @@ const FILES = {
   'compiled.js': `${REQUIRE} exports.__esModule = true; exports.default = ${ROUTER};`,
   'dotenv.mjs': `${IMPORT} process.env.AGWP_SERVER = 'from-the-module'; export default ${ROUTER};`,
   'throws.mjs': "throw new Error('no database');",
+  'careless.mjs': `${IMPORT} import { once } from 'node:events';
+    export const router = new Router().handle(defineJob({ queue: process.env.QUEUE }), async ({ rejects }) => {
+      const reject = () => void Promise.reject(new Error('no route to pg://app:hunter2@db'));
+      if (rejects === 'now') reject();
+      else if (rejects === 'later') setTimeout(reject, 200);
+      else await once(process, 'SIGUSR2');
+    });`,
   'waits.mjs': `${IMPORT} import { once } from 'node:events';
     setInterval(() => {}, 1000);
     export const router = ${ROUTER}.handle(defineJob({ queue: process.env.QUEUE + '.wait' }), async ({ forever }, job) => {
@@ -100,6 +107,41 @@ test('a_job_that_outlasts_the_grace_period_is_released', NODE_ONLY, async (t) =>
   assert.match(command.output, /Z WARN {2}job \S+ the outcome was discarded/);
 });
 
+test('a_handler_that_ignores_the_cancellation_is_awaited_until_another_signal', NODE_ONLY, async (t) => {
+  for (const [signal, status, state] of [
+    ['SIGUSR2', 0, 'succeeded'],
+    ['SIGINT', 70, 'claimed'],
+  ] as const) {
+    const queue = aQueue();
+    const { jobId } = await client.enqueueJob({ queue: `${queue}.wait` });
+    const command = start(t, 'waits.mjs --grace 0 --log-level debug', { QUEUE: queue });
+    await eventually('the claim', () => command.output.includes('was claimed'));
+    command.child.kill('SIGTERM');
+    await eventually('the wait', () => command.output.includes(`is waiting for the cancelled handlers of these jobs to return: ${jobId}`));
+
+    command.child.kill(signal);
+
+    assert.deepEqual([await command.status, (await client.getJob(jobId)).state], [status, state]);
+    assert.equal(new RegExp(`ERROR job ${jobId}: .* was abandoned`).test(command.output), status !== 0, command.output);
+  }
+});
+
+test('an_unhandled_rejection_fails_only_the_running_handler_that_caused_it', NODE_ONLY, async (t) => {
+  const queue = aQueue();
+  const { jobs } = await client.enqueueJobs({ jobs: ['never', 'now', 'later'].map((rejects) => ({ queue, payload: { rejects }, maxAttempts: 1 })) });
+  const command = start(t, 'careless.mjs --concurrency 3', { QUEUE: queue });
+  await eventually('the late rejection', () => command.output.includes(`ERROR unhandled rejection in the handler of job ${jobs[2].jobId}`));
+
+  command.child.kill('SIGUSR2');
+
+  const ended = await Promise.all(jobs.map(({ jobId }) => client.awaitJob(jobId, { timeoutSeconds: 30 })));
+  assert.deepEqual(
+    ended.map((job) => job.outcome ?? job.lastError?.message),
+    ['passed', 'Error: no route to pg://app:***@db', 'passed'],
+  );
+  assert.doesNotMatch(command.output, /hunter2/);
+});
+
 test('a_rejected_token_exits_with_4', NODE_ONLY, async (t) => {
   const { url, seen } = await aStub(t, (_seen, response) => answerJson(response, '{"code":"unauthenticated","detail":"unknown token"}', 401));
   writeFileSync(join(cwd, 'token'), 'from-file\n');
@@ -107,7 +149,7 @@ test('a_rejected_token_exits_with_4', NODE_ONLY, async (t) => {
   for (const option of ['', '--token-file token']) {
     const command = start(t, `default.mjs --server ${url} --lease 7 ${option}`, { AGWP_TOKEN: 'from-variable' });
     assert.equal(await command.status, 4);
-    assert.match(command.output, /ERROR the server rejected the worker's claim: unknown token\n$/);
+    assert.match(command.output, /ERROR worker \S+ stopped: AccessRefused: unknown token \(unauthenticated, HTTP 401\)\n$/);
   }
 
   const [first, second] = seen.map(({ body }) => JSON.parse(body));

@@ -30,7 +30,7 @@ test('a_request_declares_the_contract_version', async (t) => {
 test('the_error_has_the_fields_and_the_result_and_is_not_retried', async (t) => {
   const { url, paths } = await ignoring(t, 'priority, request_id', JOB);
 
-  const error = await refused(aClient(url).enqueueJob({ queue: 'q', priority: 1, requestId: 'mine' }));
+  const error = await refused(new AgwpClient(url, { idempotentEnqueue: false }).enqueueJob({ queue: 'q', priority: 1, requestId: 'mine' }));
 
   assert.ok(error instanceof IgnoredFieldsError);
   assert.deepEqual([error.fields, (error.result as Job).jobId, error.reason], [['priority', 'request_id'], 'j1', 'ignored_fields']);
@@ -42,7 +42,7 @@ test('the_error_has_the_fields_and_the_result_and_is_not_retried', async (t) => 
 test('a_generated_request_id_causes_no_error', async (t) => {
   const { url } = await ignoring(t, 'jobs[0].request_id', `{"jobs":[${JOB}]}`);
 
-  const { jobs } = await new AgwpClient(url, { idempotentEnqueue: true }).enqueueJobs({ jobs: [{ queue: 'q' }] });
+  const { jobs } = await aClient(url).enqueueJobs({ jobs: [{ queue: 'q' }] });
 
   assert.equal(jobs[0].jobId, 'j1');
 });

@@ -1,18 +1,27 @@
-// A file of its own, since it takes half a minute and files run at the same time.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ClaimedJob, Outcome } from '@agwp/sdk';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Outcome } from '@agwp/sdk';
 import { aClient, aQueue, aWorker, eventually } from './support.js';
 
-test('a_handler_that_outlasts_the_close_finds_its_claim_lost', async (t) => {
+test('close_renews_the_lease_of_a_handler_that_ignores_its_signal_and_reports_its_outcome', async (t) => {
   const queue = aQueue();
-  await aClient().enqueueJob({ queue });
-  const held: ClaimedJob[] = [];
-  const handler = (job: ClaimedJob) => new Promise<Outcome>(() => held.push(job));
-  const { worker } = aWorker(t, aClient(), { queues: [queue], graceSeconds: 0, handler });
-  const job = await eventually('the handler runs', () => held[0]);
+  const { jobId } = await aClient().enqueueJob({ queue });
+  const { worker, heard, ran } = aWorker(t, aClient(), { queues: [queue], leaseSeconds: 3, handler: () => sleep(4_000, Outcome.passed()) });
+  await eventually('the handler runs', () => heard.claimed[0]);
 
   await worker.close();
 
-  assert.equal(job?.isLost, true);
+  assert.deepEqual([await ran, (await aClient().getJob(jobId)).outcome], [undefined, 'passed']);
+});
+
+test('run_rejects_if_the_worker_has_abandoned_a_handler', async (t) => {
+  const queue = aQueue();
+  const { jobId } = await aClient().enqueueJob({ queue, timeoutSeconds: 1, maxAttempts: 1 });
+  const { worker, heard, ran } = aWorker(t, aClient(), { queues: [queue], maxAbandonedHandlers: 1, handler: () => new Promise(() => {}) });
+  await eventually('the handler runs', () => heard.claimed[0]);
+
+  await worker.close();
+
+  assert.equal(String(await ran), `Error: the worker abandoned the handler of job ${jobId}`);
 });

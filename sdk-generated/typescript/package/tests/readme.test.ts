@@ -46,7 +46,7 @@ test('the_worker_does_the_job_of_the_producer_and_ends_at_a_signal', async (t) =
   t.after(() => worker.kill('SIGKILL'));
   const [jobId] = (await example('producer.mjs')).split(' ');
   // An earlier run on this server may have done that one.
-  const own = await aClient().enqueueJob({ queue: 'validate', payload: { path: 'package.json' } });
+  const own = await aClient().enqueueJob({ queue: 'validate', type: 'check-file', payload: { path: 'package.json' } });
 
   for (const each of [jobId, own.jobId]) {
     assert.equal((await aClient().getJob(each, { waitSeconds: 60 })).outcome, 'passed');

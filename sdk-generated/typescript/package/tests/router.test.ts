@@ -96,7 +96,7 @@ test('the_json_form_of_a_return_value_decides_the_result', async () => {
   }
   for (const returned of [new Map(), Number.NaN, () => {}]) {
     const { outcome, error } = await run(() => returned);
-    assert.equal(outcome.reason, 'handler_failed');
+    assert.equal(outcome.reason, 'invalid_result');
     assert.match(String(error), /result must be/);
   }
 });
@@ -113,7 +113,7 @@ test('a_schema_decodes_the_payload_inside_the_middleware', async () => {
     });
 
   const valid = await new TestJob(Dates.request({ at: ['2027-01-04'] })).run(router);
-  const invalid = await new TestJob(Dates.request({ at: ['today'] })).run(router);
+  const invalid = await new TestJob({ queue: 'dates', payload: { at: ['today'] } }).run(router);
 
   assert.deepEqual([valid.outcome.result, valid.log], [{ value: 2027 }, 'passed']);
   assert.deepEqual([invalid.outcome, invalid.log], [Outcome.dead('invalid_payload', 'payload.at.0: Invalid ISO date'), 'invalid_payload']);

@@ -1,34 +1,41 @@
 /** `step` and `children`: what the conformance scenarios do not cover. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { defineJob, LostClaim, Outcome, Router, WaitingForChildren } from '@agwp/sdk';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { defineJob, InvalidStepError, LostClaim, Outcome, Router, WaitingForChildren } from '@agwp/sdk';
 import type { ClaimedJob } from '@agwp/sdk';
 import { TestJob } from '@agwp/sdk/testing';
 import { z } from 'zod';
-import { checkDirectory } from '../examples/steps.mjs';
+import { CheckDirectory, CheckFile, router as example } from '../examples/steps.mjs';
 import { aClient, aQueue, aWorker, eventually, FaultProxy } from './support.js';
 
 const CHILD = { queue: 'parts', payload: { part: 1 } };
 const mustNotRun = (): never => assert.fail('the function of a step ran');
 
-test('readme_example_waits_and_resumes', async () => {
-  const first = new TestJob({ payload: { directory: 'grown' } });
-  const { outcome, error } = await first.run(checkDirectory);
+test('readme_example_waits_and_passes_only_if_every_child_passes', async () => {
+  const first = new TestJob(CheckDirectory.request({ directory: 'grown' }));
+  const { outcome, error } = await first.run(example);
   assert.deepEqual([first.isWaiting, outcome, error], [true, Outcome.postpone(0), undefined]);
-  assert.deepEqual(first.enqueuedChildren, { check: [{ queue: 'validate', payload: { path: 'grown/main.ts' } }] });
+  assert.deepEqual(first.enqueuedChildren, { check: [CheckFile.request({ path: 'grown/main.ts' })] });
 
-  const second = new TestJob({ payload: { directory: 'absent' } }, { steps: first.savedSteps, children: { check: [{ outcome: 'failed' }] } });
-  assert.deepEqual((await second.run(checkDirectory)).outcome, Outcome.failed('a file is invalid'));
-  assert.equal(second.isWaiting, false);
+  const failed = Outcome.failed('these files did not pass: main.ts');
+  for (const [child, expected] of [
+    [{}, Outcome.passed()],
+    [{ outcome: 'failed' }, failed],
+    [{ state: 'dead' }, failed],
+  ] as const) {
+    const second = new TestJob(CheckDirectory.request({ directory: 'absent' }), { steps: first.savedSteps, children: { check: [child] } });
+    assert.deepEqual([(await second.run(example)).outcome, second.isWaiting], [expected, false]);
+  }
 });
 
 test('value_that_would_change_is_rejected_and_not_saved', async () => {
   class Point {}
-  for (const value of [Number.NaN, [Infinity], new Date(), { at: new Date() }, 1n, 2 ** 60, new Map(), new Point(), [undefined], () => {}]) {
+  for (const value of [Number.NaN, [Infinity], new Date(), { at: new Date() }, 1n, 2 ** 60, new Map(), new Point(), [undefined], () => {}, '\0']) {
     const job = new TestJob();
     await assert.rejects(
       job.step('a', () => value),
-      /^TypeError: step a cannot be saved/,
+      /^InvalidStepError: step a cannot be saved/,
     );
     assert.deepEqual(job.savedSteps, {});
   }
@@ -130,17 +137,14 @@ test('concurrent_calls_end_with_the_wait_and_abort_the_signal', async (t) => {
 test('step_that_races_the_wait_is_not_a_lost_claim', async (t) => {
   const [client, queue, proxy] = [aClient(), aQueue(), await FaultProxy.start(t)];
   const { jobId } = await client.enqueueJob({ queue });
-  let isStepRejected = false;
-  // The wait takes effect, but its response is lost until the server has rejected the step.
-  proxy.fault = ({ url }) => (url.endsWith('/steps') && !isStepRejected ? 'lost after' : 'none');
-  proxy.edit = ({ url }, body) => {
-    isStepRejected ||= url.endsWith('/find');
-    return body;
-  };
+  let hasStepStarted = false;
+  // The wait takes effect, but its response is lost until the step has started.
+  proxy.fault = ({ url }) => (url.endsWith('/steps') && !hasStepStarted ? 'lost after' : 'none');
   let raised: unknown;
   const handler = async (job: ClaimedJob) => {
     const waiting = job.children('parts', [{ queue: aQueue() }]).catch(() => {});
     await eventually('released', async () => (await client.getJob(jobId)).waitingFor === 'children');
+    hasStepStarted = true;
     raised = await job.step('a', mustNotRun).catch((error: unknown) => error);
     await waiting;
     return Outcome.passed();
@@ -179,12 +183,112 @@ test('shutdown_ends_the_retries_and_releases_the_job', async (t) => {
   assert.deepEqual([heard.released.length, heard.lost, heard.reported], [1, [], []]);
 });
 
-test('name_of_children_cannot_become_a_value_step', async (t) => {
+test('name_cannot_change_between_a_value_and_children', async (t) => {
   const [client, queue] = [aClient(), aQueue()];
-  const { jobId } = await client.enqueueJob({ queue, maxAttempts: 1 });
-  const handler = (job: ClaimedJob) =>
-    job.attempts === 1 ? job.children('parts', []).then(() => Outcome.postpone(0)) : job.step('parts', mustNotRun);
+  const handler = async (job: ClaimedJob) => {
+    await (job.attempts === job.payload.valueIn ? job.step('parts', () => 1) : job.children('parts', []));
+    return Outcome.postpone(0);
+  };
   aWorker(t, client, { queues: [queue], handler });
 
-  assert.match((await client.awaitJob(jobId, { timeoutSeconds: 30 })).lastError?.message ?? '', /used the step name parts for children/);
+  for (const [valueIn, kind] of [
+    [1, 'a value'],
+    [2, 'children'],
+  ]) {
+    const { state, lastError } = await client.awaitJob((await client.enqueueJob({ queue, payload: { valueIn } })).jobId, { timeoutSeconds: 30 });
+    assert.deepEqual(
+      [state, lastError?.reason, lastError?.message],
+      ['dead', 'invalid_step', `an earlier attempt used the step name parts for ${kind}`],
+    );
+  }
+});
+
+test('invalid_step_makes_the_job_dead_even_if_it_is_caught', async () => {
+  const errors: unknown[] = [];
+  const { outcome } = await new TestJob().run(async (job) => {
+    for (const call of [() => job.step('a', () => 'x'.repeat(65_536)), () => job.step('b', mustNotRun), () => job.children('c', [])]) {
+      errors.push(await call().catch((error: unknown) => error));
+    }
+    return Outcome.passed();
+  });
+
+  assert.deepEqual(outcome, Outcome.dead('invalid_step', 'step a cannot be saved: step has 65548 bytes of JSON, and the limit is 65536'));
+  assert.ok(errors.every((error) => error instanceof InvalidStepError && error === errors[0]));
+});
+
+test('children_follow_the_order_of_the_call_and_must_match_the_stored_ones', async (t) => {
+  const [client, queue] = [aClient(), aQueue()];
+  const part = (payload?: object) => ({ queue, type: 'part', payload });
+  const seen: unknown[] = [];
+  const handler = async (job: ClaimedJob) => {
+    if (job.job.type === 'part') {
+      return Outcome.passedWith(job.payload.n ?? 0);
+    }
+    const lists = [
+      [part({ n: 1, big: 1e21 }), part({ n: 2 }), part()],
+      [part({}), part({ n: 2 }), part({ big: 10n ** 21n, n: 1 })],
+      [part({}), part({ n: 'secret' }), part({ n: true })],
+    ];
+    seen.push(...(await job.children('parts', lists[Number(job.attempts) - 1])).map((child) => child.result?.value));
+    return Outcome.postpone(0);
+  };
+  const { jobId } = await client.enqueueJob({ queue });
+  aWorker(t, client, { queues: [queue], handler });
+
+  const { state, lastError } = await client.awaitJob(jobId, { timeoutSeconds: 30 });
+  assert.deepEqual([seen, state, lastError?.reason], [[0, 2, 1], 'dead', 'children_mismatch']);
+  const child = `\\(queue ${queue}, type part\\)`;
+  const difference = `jobs\\[1\\] ${child} is not stored \\(and 1 more\\); the stored child \\S+ ${child} is not requested \\(and 1 more\\);`;
+  assert.match(lastError?.message ?? '', new RegExp(`^the children of step parts differ from the stored ones: ${difference}`));
+});
+
+test('concurrent_step_runs_once', async (t) => {
+  type Call = () => Promise<unknown>;
+  const shapes: Record<string, (step: Call, children: Call, job: ClaimedJob) => Promise<unknown>> = {
+    before: (step, children) => Promise.all([step(), children()]),
+    after: (step, children) => Promise.all([children(), step()]),
+    nested: (step, children, job) => Promise.all([job.step('outer', step), children()]),
+    enclosing: (step, children, job) =>
+      Promise.all([step(), job.step('a', () => children().then(() => 1)), job.step('b', () => job.children('none', []))]),
+    failing: (step, _children, job) => Promise.all([step(), job.attempts === 1 && Promise.reject(new Error('disk full'))]),
+  };
+  const [client, queue] = [aClient(), aQueue()];
+  const runs: string[] = [];
+  const handler = async (job: ClaimedJob) => {
+    const { shape } = job.payload;
+    const step = () => job.step('charge', () => sleep(300).then(() => runs.push(shape)));
+    await shapes[shape]?.(step, () => job.children('parts', [{ queue }]), job);
+    return Outcome.passed();
+  };
+  const { jobs } = await client.enqueueJobs({ jobs: Object.keys(shapes).map((shape) => ({ queue, payload: { shape }, retryDelaySeconds: 1 })) });
+  aWorker(t, client, { queues: [queue], handler, concurrency: 5 });
+
+  for (const { jobId } of jobs) {
+    assert.equal((await client.awaitJob(jobId, { timeoutSeconds: 30 })).outcome, 'passed');
+  }
+  assert.deepEqual(runs.sort(), Object.keys(shapes).sort());
+});
+
+test('error_of_a_step_beside_children_fails_the_attempt', async () => {
+  const job = new TestJob();
+  const fail = () => sleep(10).then(() => Promise.reject(new Error('declined')));
+
+  const { outcome } = await job.run(() => Promise.all([job.step('charge', fail), job.children('parts', [CHILD])]).then(() => Outcome.passed()));
+
+  assert.deepEqual([outcome, job.enqueuedChildren], [Outcome.retry('handler_failed', 'Error: declined'), {}]);
+});
+
+test('lost_claim_ends_the_wait_for_a_step', async (t) => {
+  const [client, queue] = [aClient(), aQueue()];
+  let raised: unknown;
+  const handler = async (job: ClaimedJob) => {
+    void job.step('hung', () => client.cancelJob(job.id).then(() => new Promise(() => {})));
+    raised = await job.children('parts', [CHILD]).catch((error: unknown) => error);
+    return Outcome.passed();
+  };
+  await client.enqueueJob({ queue });
+  const { heard } = aWorker(t, client, { queues: [queue], handler, leaseSeconds: 3 });
+
+  await eventually('lost', () => heard.lost[0]);
+  assert.ok(raised instanceof LostClaim, String(raised));
 });

@@ -109,7 +109,7 @@ test('a_declared_result_arrives_as_it_was_returned', async () => {
   }
 });
 
-test('a_result_that_would_change_fails_the_attempt', async () => {
+test('a_result_that_would_change_makes_the_job_dead', async () => {
   const cases: [PayloadSchema<unknown>, unknown, string][] = [
     [z.number(), '1', 'result: Invalid input: expected number, received string'],
     [z.number(), Outcome.passed('no result'), 'result: Invalid input: expected number, received null'],
@@ -119,7 +119,7 @@ test('a_result_that_would_change_fails_the_attempt', async () => {
   ];
   for (const [schema, returned, problem] of cases) {
     const { outcome } = await handle(schema, returned);
-    assert.deepEqual(outcome, Outcome.retry('handler_failed', `TypeError: the result for queue q would not arrive as sent: ${problem}`));
+    assert.deepEqual(outcome, Outcome.dead('invalid_result', `the result for queue q would not arrive as sent: ${problem}`));
   }
   assert.equal((await handle(z.number(), Outcome.failed('no result'))).outcome.verdict, 'failed');
   assert.deepEqual((await handle(z.string().transform(Number), '1')).outcome.result, { value: '1' });

@@ -308,15 +308,16 @@ test('a_heartbeat_that_meets_its_own_completion_is_no_loss', async (t) => {
   assert.deepEqual([heard.lost, signal?.aborted], [[], false]);
 });
 
-test('an_outcome_the_server_refuses_ends_the_attempt_and_says_why', async (t) => {
+test('a_rejected_completion_makes_the_job_dead_and_says_why', async (t) => {
   const queue = aQueue();
-  const id = await aJob(queue, { maxAttempts: 1 });
+  const id = await aJob(queue);
 
   const { heard } = aWorker(t, aClient(), { queues: [queue], handler: () => Outcome.passed('x'.repeat(5000)) });
 
   const error = (await inState(id, 'dead')).lastError;
   assert.equal(error?.reason, 'outcome_refused');
   assert.match(error?.message ?? '', /summary/);
+  assert.equal((await aClient().getJob(id)).attempts, 1);
   assert.equal((await eventually('it is heard', () => heard.reported[0])).verdict, 'none');
 });
 
@@ -340,7 +341,7 @@ test('an_outcome_that_cannot_be_written_ends_the_attempt_and_says_why', async (t
   aWorker(t, aClient(), { queues: [queue], handler: () => Outcome.passed('x').withResult(cyclic) });
 
   const error = (await inState(id, 'dead')).lastError;
-  assert.equal(error?.reason, 'outcome_refused');
+  assert.equal(error?.reason, 'invalid_result');
   assert.match(error?.message ?? '', /circular|cyclic/);
 });
 

@@ -20,7 +20,7 @@ class Caller {
     #limits;
     #idempotentEnqueue;
     #warnIgnoredFields;
-    constructor(transport, limits, idempotentEnqueue = false) {
+    constructor(transport, limits, idempotentEnqueue = true) {
         this.#idempotentEnqueue = idempotentEnqueue;
         this.#transport = transport;
         this.#limits = limitsOf(limits, LIMITS_DEFAULT);

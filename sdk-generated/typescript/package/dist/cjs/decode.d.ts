@@ -5,8 +5,7 @@ type Issue = NonNullable<Validated<unknown>['issues']>[number];
 type Decoded<T> = Validated<T> | Promise<Validated<T>>;
 /**
  * Decodes parsed JSON with a schema, and leaves the JSON unchanged. The result is a promise only if the schema is async.
- *
- * JSON cannot distinguish a bigint from a number, or a Date from a string. If the schema rejects such a value, the other type is tried.
+ * The messages of its issues contain no values.
  */
 export declare function decode<T>(schema: PayloadSchema<unknown, T> | undefined, json: unknown): Decoded<T>;
 /** Describes the problems of a value in a job's field, such as `payload`. */

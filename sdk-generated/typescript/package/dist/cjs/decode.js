@@ -5,15 +5,29 @@ Object.defineProperty(exports, "__esModule", { value: true });
 exports.decode = decode;
 exports.describeIssues = describeIssues;
 exports.isPending = isPending;
+const rfc3339_js_1 = require("./rfc3339.js");
+/** The end of a message in which a validator, such as Valibot, ArkType or Zod 3, quotes the value. */
+const QUOTED_VALUE = /\b(received|was|actual):? ["'`{[\d-].*?(\)?)$/is;
+/** A shorter value is likely to occur in a message by chance. */
+const MASKED_CHARS_MIN = 4;
 /**
  * Decodes parsed JSON with a schema, and leaves the JSON unchanged. The result is a promise only if the schema is async.
- *
- * JSON cannot distinguish a bigint from a number, or a Date from a string. If the schema rejects such a value, the other type is tried.
+ * The messages of its issues contain no values.
  */
 function decode(schema, json) {
     if (schema === undefined) {
         return { value: copy(json, []) };
     }
+    return andThen(validateEitherType(schema, json), (decoded) => {
+        if (decoded.issues) {
+            return { issues: Array.from(decoded.issues, (issue) => withoutValue(issue, json)) };
+        }
+        const path = roundedPath(json, decoded.value);
+        return path === undefined ? decoded : { issues: [{ message: 'a number would round this integer; expected a schema for a bigint', path }] };
+    });
+}
+/** JSON cannot distinguish a bigint from a number, or a Date from a string. If the schema rejects such a value, the other type is tried. */
+function validateEitherType(schema, json) {
     const validate = (paths) => schema['~standard'].validate(copy(json, paths));
     return andThen(validate([]), (first) => {
         const paths = first.issues?.map(pathOf).filter((path) => otherType(valueAt(json, path)) !== undefined) ?? [];
@@ -39,6 +53,29 @@ function isPending(decoded) {
 function andThen(decoded, next) {
     return isPending(decoded) ? decoded.then(next) : next(decoded);
 }
+function withoutValue(issue, json) {
+    const path = pathOf(issue);
+    const value = valueAt(json, path);
+    const text = ['string', 'number', 'bigint'].includes(typeof value) ? String(value) : '';
+    const message = issue.message.replace(QUOTED_VALUE, '$1 ***$2');
+    return { message: text.length < MASKED_CHARS_MIN ? message : message.replaceAll(text, '***'), path };
+}
+/** Returns the path of an integer that the schema has rounded, as `z.coerce.number()` does. */
+function roundedPath(json, decoded) {
+    if (typeof json === 'bigint') {
+        return decoded === Number(json) && otherType(json) === undefined ? [] : undefined;
+    }
+    if (typeof json !== 'object' || json === null || typeof decoded !== 'object' || decoded === null) {
+        return undefined;
+    }
+    for (const [key, value] of Object.entries(json)) {
+        const path = roundedPath(value, decoded[key]);
+        if (path !== undefined) {
+            return [key, ...path];
+        }
+    }
+    return undefined;
+}
 function pathOf({ path = [] }) {
     return Array.from(path, (segment) => String(typeof segment === 'object' ? segment.key : segment));
 }
@@ -51,7 +88,7 @@ function otherType(value) {
         return String(Number(value)) === String(value) ? Number(value) : undefined;
     }
     if (typeof value === 'string') {
-        return new Date(value).toJSON() === value ? new Date(value) : undefined;
+        return (0, rfc3339_js_1.parseTime)(value);
     }
     return Number.isSafeInteger(value) ? BigInt(value) : undefined;
 }

@@ -16,7 +16,7 @@ var __exportStar = (this && this.__exportStar) || function(m, exports) {
     for (var p in m) if (p !== "default" && !Object.prototype.hasOwnProperty.call(exports, p)) __createBinding(exports, m, p);
 };
 Object.defineProperty(exports, "__esModule", { value: true });
-exports.Worker = exports.ClaimedJob = exports.WaitingForChildren = exports.Router = exports.JobFailed = exports.openTelemetry = exports.Outcome = exports.UnfencedServer = void 0;
+exports.Worker = exports.ClaimedJob = exports.WaitingForChildren = exports.InvalidStepError = exports.Router = exports.JobFailed = exports.openTelemetry = exports.Outcome = exports.UnfencedServer = void 0;
 /**
  * The public surface: what is not named here is not part of the package.
  *
@@ -33,6 +33,7 @@ var router_js_1 = require("./worker/router.js");
 Object.defineProperty(exports, "JobFailed", { enumerable: true, get: function () { return router_js_1.JobFailed; } });
 Object.defineProperty(exports, "Router", { enumerable: true, get: function () { return router_js_1.Router; } });
 var steps_js_1 = require("./worker/steps.js");
+Object.defineProperty(exports, "InvalidStepError", { enumerable: true, get: function () { return steps_js_1.InvalidStepError; } });
 Object.defineProperty(exports, "WaitingForChildren", { enumerable: true, get: function () { return steps_js_1.WaitingForChildren; } });
 var worker_js_1 = require("./worker/worker.js");
 Object.defineProperty(exports, "ClaimedJob", { enumerable: true, get: function () { return worker_js_1.ClaimedJob; } });

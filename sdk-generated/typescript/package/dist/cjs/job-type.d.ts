@@ -42,13 +42,13 @@ export interface JobDefinition<Input, Output = Input, Returned = unknown, Result
 export type AsJson<T> = unknown extends T ? T : T extends string | number | boolean | null | undefined ? T : T extends bigint | symbol | ((...parameters: never[]) => unknown) ? never : T extends readonly (infer Item)[] ? readonly AsJson<Item>[] : {
     [Key in keyof T]: AsJson<T[Key]>;
 };
-/** The argument of {@link defineJob} with `strict`. A payload type that is not plain JSON, or differs from the handler's, requires a schema. */
+/** The argument of {@link defineJob} by default. A payload type that is not plain JSON, or differs from the handler's, requires a schema. */
 export type StrictJobDefinition<Input, Output = Input, Returned = unknown, Result = Returned> = JobDefinition<Input, Output, Returned, Result> & {
     /**
-     * Rejects a payload that a handler would not receive as it was sent, or that the schema rejects. Otherwise, the first payload that would change
-     * causes a warning. A `TestJob` that runs the handler of a strict type is strict too.
+     * Rejects a payload that a handler would not receive as it was sent, or that the schema rejects. Defaults to true. With false, the first payload
+     * that would change causes a warning, and a `TestJob` only warns of the server's limits.
      */
-    strict: boolean;
+    strict?: boolean;
 } & ([Input] extends [AsJson<Input> & Output] ? unknown : {
     schema: PayloadSchema<Input, Output>;
 });
@@ -74,6 +74,8 @@ export interface DefinedJobType<Input, Output = Input, Returned = unknown, Resul
     /**
      * Returns the JSON for the `request` column of an outbox row, which `agwp-server relay` enqueues after your transaction commits. The arguments and
      * errors are those of `request`.
+     *
+     * @throws TypeError also if the server would reject the job, for example for U+0000 or a payload over 256 KiB
      */
     readonly outboxJson: (payload: Input, overrides?: JobFields) => string;
 }
@@ -83,5 +85,5 @@ export interface DefinedJobType<Input, Output = Input, Returned = unknown, Resul
  * @throws TypeError if the queue, the type or a schema is invalid, or a field is unknown
  */
 export declare function defineJob<Input extends object = Record<string, unknown>, Output = Input, Returned = unknown, Result = Returned>(definition: (JobDefinition<Input, Output, Returned, Result> & {
-    strict?: false;
+    strict: false;
 }) | StrictJobDefinition<Input, Output, Returned, Result>): DefinedJobType<Input, Output, Returned, Result>;

@@ -7,6 +7,7 @@ const check_js_1 = require("./check.js");
 const json_js_1 = require("./json.js");
 const EnqueueJobRequest_js_1 = require("./models/EnqueueJobRequest.js");
 const round_trip_js_1 = require("./round-trip.js");
+const server_limits_js_1 = require("./server-limits.js");
 const shapes_js_1 = require("./shapes.js");
 /**
  * Defines a job type for producers and workers. Specify the payload type with a `schema`, or as in `defineJob<{ name: string }>(...)`.
@@ -15,7 +16,7 @@ const shapes_js_1 = require("./shapes.js");
  */
 function defineJob(definition) {
     const given = definition;
-    const { queue, type, schema, result, defaults = {}, strict = false, } = (0, check_js_1.checked)({ name: 'the definition of a job type', fields: ['queue', 'type', 'schema', 'result', 'defaults', 'strict'] }, given);
+    const { queue, type, schema, result, defaults = {}, strict = true, } = (0, check_js_1.checked)({ name: 'the definition of a job type', fields: ['queue', 'type', 'schema', 'result', 'defaults', 'strict'] }, given);
     if (typeof queue !== 'string' || !/^[A-Za-z0-9._:-]{1,128}$/.test(queue)) {
         throw new TypeError(`queue must be 1..128 characters of A-Z a-z 0-9 . _ : -, got ${queue}`);
     }
@@ -38,6 +39,13 @@ function defineJob(definition) {
         checkRoundTrip(payload);
         return { ...base, ...(0, check_js_1.checked)({ name: `the overrides of ${queue}`, fields }, overrides), queue, ...named, payload };
     };
-    const outboxJson = (payload, overrides) => (0, json_js_1.writeJson)((0, EnqueueJobRequest_js_1.EnqueueJobRequestToJSON)(request(payload, overrides)));
+    const outboxJson = (payload, overrides) => {
+        const job = request(payload, overrides);
+        const violation = (0, server_limits_js_1.requestViolation)(job);
+        if (violation !== undefined) {
+            throw new TypeError(`the server would reject the job for queue ${queue}: ${violation}`);
+        }
+        return (0, json_js_1.writeJson)((0, EnqueueJobRequest_js_1.EnqueueJobRequestToJSON)(job));
+    };
     return { queue, type, schema, result, strict, request, outboxJson };
 }

@@ -54,25 +54,42 @@ function exactNumber(holder, key, value) {
  * @throws TypeError for what JSON has no form for and would be dropped (functions, symbols, maps, sets and promises), or that holds itself
  */
 function writeJson(value) {
-    const mark = crypto.randomUUID();
-    let marked = false;
+    let mark;
+    const pathOf = (holder, key) => [...(keysTo(holder, value, new Set()) ?? []), key].join('.');
     const text = JSON.stringify(value, function (key, replaced) {
         // Not what was replaced: a toJSON that an application gave to bigints has made it a string by now.
         const original = this[key];
         if (typeof original === 'number' && !Number.isFinite(original)) {
-            throw new RangeError(`${key} must be a finite number, got ${original}`);
+            throw new RangeError(`${pathOf(this, key)} must be a finite number, got ${original}`);
         }
         if (typeof original === 'function' || typeof original === 'symbol') {
-            throw new TypeError(`${key} must be a value that JSON has, got a ${typeof original}`);
+            throw new TypeError(`${pathOf(this, key)} must be a value that JSON has, got a ${typeof original}`);
         }
         if (original instanceof Map || original instanceof Set || original instanceof Promise) {
-            throw new TypeError(`${key} must be a value that JSON has, got a ${original.constructor.name}, which would be written as {}`);
+            throw new TypeError(`${pathOf(this, key)} must be a value that JSON has, got a ${original.constructor.name}, which would be written as {}`);
         }
         if (typeof original !== 'bigint') {
             return replaced;
         }
-        marked = true;
+        mark ??= crypto.randomUUID();
         return `${mark}${original}`;
     });
-    return marked ? text.replace(new RegExp(`"${mark}(-?\\d+)"`, 'g'), '$1') : text;
+    return mark === undefined ? text : text.replace(new RegExp(`"${mark}(-?\\d+)"`, 'g'), '$1');
+}
+/** Returns the keys that lead from a value to an object within it, or undefined if there are none. */
+function keysTo(target, value, seen) {
+    if (value === target) {
+        return [];
+    }
+    if (typeof value !== 'object' || value === null || seen.has(value)) {
+        return undefined;
+    }
+    seen.add(value);
+    for (const [key, member] of Object.entries(value)) {
+        const keys = keysTo(target, member, seen);
+        if (keys !== undefined) {
+            return [key, ...keys];
+        }
+    }
+    return undefined;
 }

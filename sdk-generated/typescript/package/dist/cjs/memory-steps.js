@@ -5,7 +5,6 @@ Object.defineProperty(exports, "__esModule", { value: true });
 exports.MemorySteps = void 0;
 const json_js_1 = require("./json.js");
 const requests_js_1 = require("./requests.js");
-const server_steps_js_1 = require("./worker/server-steps.js");
 const steps_js_1 = require("./worker/steps.js");
 /** @internal Stores steps in memory, for tests of handlers. */
 class MemorySteps {
@@ -25,6 +24,9 @@ class MemorySteps {
     }
     async find(name) {
         this.#requireHeld();
+        if (this.#results.has(name)) {
+            return { wait: true };
+        }
         return this.values.has(name) ? this.#stored(name) : undefined;
     }
     async save(name, { value }) {
@@ -34,6 +36,9 @@ class MemorySteps {
     }
     async children(name, jobs) {
         this.#requireHeld();
+        if (this.values.has(name)) {
+            return undefined;
+        }
         const requests = jobs.map((job) => (0, requests_js_1.checkedMessage)('EnqueueJobRequest', job));
         this.requests.set(name, requests);
         if (jobs.length > 0 && !this.#results.has(name)) {
@@ -46,9 +51,12 @@ class MemorySteps {
         }
         return requests.map((request, index) => this.#child(request, results[index]));
     }
+    onLost(listener) {
+        this.#stop.signal.addEventListener('abort', listener);
+    }
     #requireHeld() {
         if (this.#stop.signal.aborted) {
-            throw this.isWaiting ? this.#stop.signal.reason : (0, server_steps_js_1.lostClaim)('the test called lose()');
+            throw this.isWaiting ? this.#stop.signal.reason : (0, steps_js_1.lostClaim)('the test called lose()');
         }
     }
     #stored(name) {

@@ -2,41 +2,67 @@
 
 "use strict";
 Object.defineProperty(exports, "__esModule", { value: true });
-exports.violation = violation;
-const node_buffer_1 = require("node:buffer");
+exports.jsonViolation = jsonViolation;
+exports.textViolation = textViolation;
+exports.requestViolation = requestViolation;
 const json_js_1 = require("./json.js");
-const outcome_js_1 = require("./worker/outcome.js");
 const JSON_BYTES_MAX = 256 * 1024;
 const DEPTH_MAX = 64;
-/** Returns why the server would reject the payload or the outcome, if it would. For tests without a server. */
-function violation(payload, outcome) {
-    for (const [field, value] of Object.entries({ payload, result: outcome.result, 'summary or message': outcome.text })) {
-        const problem = value === undefined ? undefined : problemOf(value);
+const KEY_CHARS_MAX = 256;
+const LABELS_MAX = 16;
+const UTF8_BYTES_PER_UNIT_MAX = 3;
+const UNSTORABLE = /[\0\p{Surrogate}]/u;
+const IDENTIFIER = /^[A-Za-z0-9._:-]{1,128}$/;
+const LABEL = /^[^,"\\\p{Cc}]{1,128}$/u;
+/** Returns why the server would reject the JSON in a field, if it would. The message has the path, and never a value. */
+function jsonViolation(field, value, bytesMax = JSON_BYTES_MAX) {
+    let json;
+    try {
+        json = (0, json_js_1.writeJson)(value);
+    }
+    catch (error) {
+        return `${field} is not JSON (${String(error)})`;
+    }
+    const bytes = json.length * UTF8_BYTES_PER_UNIT_MAX > bytesMax ? new TextEncoder().encode(json).length : 0;
+    const problem = bytes > bytesMax ? ` has ${bytes} bytes of JSON, and the limit is ${bytesMax}` : violationWithin((0, json_js_1.parseJson)(json), 1);
+    return problem && field + problem;
+}
+/** Returns why the server would reject a string, if it would. */
+function textViolation(field, text, charsMax) {
+    return [...text].length > charsMax ? `${field} is longer than ${charsMax} characters` : jsonViolation(field, text);
+}
+/** Returns a reason for which the server would reject a job type's request. The server checks more, such as the ranges of numbers. */
+function requestViolation({ payload, ...fields }) {
+    const { uniqueKey, concurrencyKey, sequenceKey, requestId, labels = [] } = fields;
+    for (const [field, key] of Object.entries({ uniqueKey, concurrencyKey, sequenceKey })) {
+        if (key !== undefined && (key === '' || [...key].length > KEY_CHARS_MAX)) {
+            return `${field} must be 1..${KEY_CHARS_MAX} characters`;
+        }
+    }
+    if (requestId !== undefined && !IDENTIFIER.test(requestId)) {
+        return 'requestId must be 1..128 characters of A-Z a-z 0-9 . _ : -';
+    }
+    if (labels.length > LABELS_MAX || !labels.every((label) => LABEL.test(label))) {
+        return `labels must be at most ${LABELS_MAX} strings of 1..128 characters, without commas, double quotes, backslashes and control characters`;
+    }
+    return jsonViolation('payload', payload) ?? jsonViolation('request', fields, Infinity);
+}
+/** Returns the rest of the path, followed by the problem. */
+function violationWithin(json, depth) {
+    if (typeof json !== 'object' || json === null) {
+        return typeof json === 'string' && UNSTORABLE.test(json) ? ' contains U+0000 or an unpaired surrogate' : undefined;
+    }
+    if (depth > DEPTH_MAX) {
+        return ` is nested deeper than ${DEPTH_MAX} levels`;
+    }
+    for (const [key, value] of Object.entries(json)) {
+        if (UNSTORABLE.test(key)) {
+            return ' has a key with U+0000 or an unpaired surrogate';
+        }
+        const problem = violationWithin(value, depth + 1);
         if (problem !== undefined) {
-            return `the server would reject the ${field}: it ${problem}`;
+            return (Array.isArray(json) ? `[${key}]` : `.${key}`) + problem;
         }
     }
     return undefined;
-}
-function problemOf(value) {
-    if (typeof value === 'string' && [...value].length > outcome_js_1.TEXT_CHARS_MAX) {
-        return `is longer than ${outcome_js_1.TEXT_CHARS_MAX} characters`;
-    }
-    try {
-        const json = (0, json_js_1.writeJson)(value);
-        const bytes = node_buffer_1.Buffer.byteLength(json);
-        return bytes > JSON_BYTES_MAX ? `has ${bytes} bytes of JSON, and the limit is ${JSON_BYTES_MAX}` : problemWithin((0, json_js_1.parseJson)(json), 1);
-    }
-    catch (error) {
-        return `is not JSON (${String(error)})`;
-    }
-}
-function problemWithin(json, depth) {
-    if (typeof json !== 'object' || json === null) {
-        return typeof json === 'string' && (0, outcome_js_1.inCharacters)(json) !== json ? 'contains U+0000 or an unpaired surrogate' : undefined;
-    }
-    if (depth > DEPTH_MAX) {
-        return `is nested deeper than ${DEPTH_MAX} levels`;
-    }
-    return [...Object.keys(json), ...Object.values(json)].map((part) => problemWithin(part, depth + 1)).find(Boolean);
 }

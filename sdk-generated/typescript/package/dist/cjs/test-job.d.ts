@@ -9,7 +9,7 @@ import { ClaimedJob } from './worker/worker.js';
 import type { JobHandler } from './worker/worker.js';
 /** What a handler did with a {@link TestJob}. */
 export interface TestRun {
-    /** The outcome that a worker would report. After an error, it is a retry with the reason `handler_failed`. */
+    /** The outcome that a worker would report. After an ordinary error, it is a retry with the reason `handler_failed`. */
     outcome: Outcome;
     /** The job's log, decoded as UTF-8. */
     log: string;
@@ -38,10 +38,10 @@ export declare class TestJob extends ClaimedJob {
     /** Whether the job waits for children. The outcome of `run` is then `Outcome.postpone(0)`. */
     get isWaiting(): boolean;
     /**
-     * Runs a router with its middleware, or an untyped handler, on this job. It warns if the server would reject the payload or the outcome, for
-     * example for a result over 256 KiB or a string with U+0000.
+     * Runs a router with its middleware, or an untyped handler, on this job.
      *
-     * @throws AssertionError instead of the warning, with the option `strict` or if the handler's job type is strict
+     * @throws AssertionError if the server would reject the payload, summary or message, for example for U+0000. With `strict: false`, here or in
+     *   the handler's job type, that causes a warning instead
      */
     run(handler: Router | JobHandler, options?: {
         strict?: boolean;

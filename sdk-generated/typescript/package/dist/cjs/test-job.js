@@ -11,6 +11,7 @@ const memory_steps_js_1 = require("./memory-steps.js");
 const server_limits_js_1 = require("./server-limits.js");
 const shapes_js_1 = require("./shapes.js");
 const warnings_js_1 = require("./warnings.js");
+const attempt_js_1 = require("./worker/attempt.js");
 const outcome_js_1 = require("./worker/outcome.js");
 const router_js_1 = require("./worker/router.js");
 const worker_js_1 = require("./worker/worker.js");
@@ -73,22 +74,22 @@ class TestJob extends worker_js_1.ClaimedJob {
         return this.#store.isWaiting;
     }
     /**
-     * Runs a router with its middleware, or an untyped handler, on this job. It warns if the server would reject the payload or the outcome, for
-     * example for a result over 256 KiB or a string with U+0000.
+     * Runs a router with its middleware, or an untyped handler, on this job.
      *
-     * @throws AssertionError instead of the warning, with the option `strict` or if the handler's job type is strict
+     * @throws AssertionError if the server would reject the payload, summary or message, for example for U+0000. With `strict: false`, here or in
+     *   the handler's job type, that causes a warning instead
      */
     async run(handler, options = {}) {
         const { strict } = (0, check_js_1.checked)({ name: 'the options of run', fields: ['strict'] }, options);
         let error;
-        const returned = await (0, worker_js_1.outcomeOf)(handler instanceof router_js_1.Router ? handler.handler : handler, this, (thrown) => {
+        const returned = await (0, attempt_js_1.outcomeOf)(handler instanceof router_js_1.Router ? handler.handler : handler, this, (thrown) => {
             error = this.isWaiting ? undefined : thrown;
         });
         // A worker ignores whatever the handler does after the release.
         const outcome = this.isWaiting ? outcome_js_1.Outcome.postpone(0) : returned;
-        const problem = (0, server_limits_js_1.violation)(this.payload, outcome);
+        const problem = (0, server_limits_js_1.jsonViolation)('payload', this.payload) ?? (0, server_limits_js_1.textViolation)('the summary or message', outcome.text ?? '', outcome_js_1.TEXT_CHARS_MAX);
         if (problem !== undefined) {
-            (strict || router_js_1.STRICT_JOBS.has(this) ? node_assert_1.fail : warnings_js_1.warn)(problem);
+            ((strict ?? !router_js_1.LENIENT_JOBS.has(this)) ? node_assert_1.fail : warnings_js_1.warn)(`the server would reject the job: ${problem}`);
         }
         return { outcome, error, log: node_buffer_1.Buffer.concat(this.#claim.chunks).toString(), progress: [...this.#claim.updates] };
     }

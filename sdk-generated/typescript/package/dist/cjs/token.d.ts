@@ -9,6 +9,8 @@ export declare class Bearer {
     constructor(token: Token | undefined);
     /** @throws Error when there is no token to send now */
     headers(): Promise<Record<string, string>>;
+    /** Masks the current token, and passwords in URLs. */
+    mask(text: string): string;
     /** The one that was sent last, for a thread, which cannot ask a function of this one. */
     latest(): string | undefined;
 }

@@ -4,6 +4,7 @@
 Object.defineProperty(exports, "__esModule", { value: true });
 exports.Bearer = void 0;
 exports.isSafeAt = isSafeAt;
+const mask_js_1 = require("./mask.js");
 // RFC 6750, 2.1.
 const TOKEN = /^[A-Za-z0-9._~+/-]+=*$/;
 const RULE = 'a token must be characters of A-Z a-z 0-9 . _ ~ + / - with = at its end';
@@ -27,6 +28,10 @@ class Bearer {
         const token = typeof this.#token === 'string' ? this.#token : await given(this.#token);
         this.#latest = token;
         return { Authorization: `Bearer ${token}` };
+    }
+    /** Masks the current token, and passwords in URLs. */
+    mask(text) {
+        return (0, mask_js_1.maskSecrets)(text, typeof this.#token === 'string' ? this.#token : this.#latest);
     }
     /** The one that was sent last, for a thread, which cannot ask a function of this one. */
     latest() {

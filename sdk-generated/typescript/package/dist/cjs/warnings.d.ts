@@ -2,6 +2,8 @@
 
 /** Emits a process warning of the type `AgwpWarning`, or writes to the console in a browser. */
 export declare function warn(message: string, detail?: string): void;
+/** Emits a process warning of the type `AgwpError`, which stands for the error level. For workers only. */
+export declare function logError(message: string, detail?: string): void;
 /** Returns a function that warns at most once a minute. */
 export declare function throttledWarning(): (message: string) => void;
 /** Returns a function that warns of a failed request at most once a minute. */

@@ -3,6 +3,7 @@
 "use strict";
 Object.defineProperty(exports, "__esModule", { value: true });
 exports.warn = warn;
+exports.logError = logError;
 exports.throttledWarning = throttledWarning;
 exports.unreachableWarning = unreachableWarning;
 const INTERVAL_MS = 60_000;
@@ -15,6 +16,10 @@ function warn(message, detail) {
     else {
         console.warn(`AgwpWarning: ${message}`);
     }
+}
+/** Emits a process warning of the type `AgwpError`, which stands for the error level. For workers only. */
+function logError(message, detail) {
+    process.emitWarning(message, { type: 'AgwpError', detail });
 }
 /** Returns a function that warns at most once a minute. */
 function throttledWarning() {

@@ -34,8 +34,11 @@ ES or CommonJS module. EXPORT defaults to router, or else the default export.
   --json                  The same as --log-format json.
   -h, --help              Show this help and exit.
 
+After --drain, the worker cancels the remaining handlers and waits for them to
+return. Another signal during that wait abandons them.
+
 Exit status: 0 stopped by a signal, 2 usage error or unusable module, 4 claims
-or token rejected, 70 internal error.
+or token rejected, 70 abandoned handler or internal error.
 `;
 const DAY_SECONDS = 86_400;
 const UNIT_SECONDS = { '': 1, s: 1, m: 60, h: 3_600, d: DAY_SECONDS };

@@ -9,6 +9,10 @@ import { encodeResult } from '../typed-result.js';
 /** The longest summary or message the contract takes, in characters. */
 export const TEXT_CHARS_MAX = 4096;
 const POSTPONE_SECONDS_MAX = 2_592_000;
+/** @internal Makes the job dead, because a retry would repeat work that is done. */
+export class UnstorableResult extends TypeError {
+    name = 'UnstorableResult';
+}
 /**
  * How an attempt ended: with a verdict (`passed`, `failed`), which completes the job, or without one (`retry`, `dead`), which fails the
  * attempt. `postpone` releases the job instead. Two that report the same are deeply equal.
@@ -28,10 +32,16 @@ export class Outcome {
     /**
      * A passed outcome whose result is stored as if a typed handler had returned the value. Use it to add a summary or an attestation.
      *
-     * @throws TypeError if JSON cannot represent the value
+     * @throws TypeError if JSON cannot represent the value. If the handler does not catch it, the job is dead with the reason `invalid_result`
      */
     static passedWith(result, summary) {
-        const encoded = encodeResult(result);
+        let encoded;
+        try {
+            encoded = encodeResult(result);
+        }
+        catch (error) {
+            throw new UnstorableResult(`the result cannot be stored: ${String(error)}`);
+        }
         return encoded === undefined ? _a.passed(summary) : _a.passed(summary).withResult(encoded);
     }
     /** The validation ran to its end and found something wrong. @param summary for people, at most 4096 characters */
@@ -111,6 +121,10 @@ export class Outcome {
     failure() {
         return this.fails ?? {};
     }
+    /** @internal Returns the outcome with the message of its failure transformed. */
+    mapMessage(transform) {
+        return typeof this.fails?.message === 'string' ? new _a(undefined, { ...this.fails, message: transform(this.fails.message) }) : this;
+    }
     #with(more) {
         if (this.completes === undefined) {
             throw new TypeError('only passed and failed carry a result, a log URL or an attestation');
@@ -121,13 +135,7 @@ export class Outcome {
 _a = Outcome;
 /** Returns the outcome with a copy of its result. @internal */
 export function snapshot(outcome) {
-    try {
-        return outcome.result === undefined ? outcome : outcome.withResult(parseJson(writeJson(outcome.result)));
-    }
-    catch {
-        // The report rejects a result that is not JSON.
-        return outcome;
-    }
+    return outcome.result === undefined ? outcome : outcome.withResult(parseJson(writeJson(outcome.result)));
 }
 /** @internal */
 export function isRetry(outcome) {

@@ -48,7 +48,8 @@ export class Reports {
             }
             // The outcome itself was refused, for example a summary that is too long. Silence would leave the job to its lease.
             const why = clipped(`the outcome was refused: ${messageOf(refused)}`);
-            const instead = outcome.failure().terminal ? Outcome.dead('outcome_refused', why) : Outcome.retry('outcome_refused', why);
+            // After a completion the work is done, and a retry would repeat it.
+            const instead = completion !== undefined || outcome.failure().terminal ? Outcome.dead('outcome_refused', why) : Outcome.retry('outcome_refused', why);
             return { ...(await this.#fail(claim, { ...instead.failure(), claimNext })), instead };
         }
     }

@@ -3,7 +3,7 @@
 import { decode, describeIssues } from '../decode.js';
 import { resultProblem } from '../typed-result.js';
 import { throttledWarning } from '../warnings.js';
-import { clipped, isOutcome, Outcome } from './outcome.js';
+import { clipped, isOutcome, Outcome, UnstorableResult } from './outcome.js';
 const UNKNOWN_TYPE_DELAY_SECONDS_MAX = 300;
 /** Thrown by a typed handler or middleware to finish the job with the outcome `failed`, which is not retried. */
 export class JobFailed extends Error {
@@ -20,8 +20,8 @@ export class JobFailed extends Error {
         this.outcome = options.result === undefined ? failed : failed.withResult(options.result);
     }
 }
-/** @internal The jobs that a router has passed to the handler of a strict job type. */
-export const STRICT_JOBS = new WeakSet();
+/** @internal The jobs that a router has passed to the handler of a job type with `strict: false`. */
+export const LENIENT_JOBS = new WeakSet();
 /** Routes jobs to typed handlers by queue and type. Pass it to a `Worker` as `router`; the worker ignores later changes. */
 export class Router {
     #routes = new Map();
@@ -97,8 +97,8 @@ function catchingFailed(handler) {
     };
 }
 async function decodeAndHandle(job, type, handler) {
-    if (type.strict) {
-        STRICT_JOBS.add(job);
+    if (type.strict === false) {
+        LENIENT_JOBS.add(job);
     }
     // The handler gets a copy, so it cannot change the payload digest of the job's statement.
     const decoded = await decode(type.schema, job.payload);
@@ -107,9 +107,9 @@ async function decodeAndHandle(job, type, handler) {
     }
     const returned = await handler(decoded.value, job);
     const outcome = isOutcome(returned) ? returned : passedWith(returned);
-    const problem = type.result !== undefined && outcome.verdict === 'passed' ? await resultProblem(type.result, outcome.result) : undefined;
+    const problem = type.result !== undefined && outcome.verdict === 'passed' ? await resultProblem(type.result, outcome.result).catch(String) : undefined;
     if (problem !== undefined) {
-        throw new TypeError(`the result for queue ${type.queue} would not arrive as sent: ${problem}`);
+        throw new UnstorableResult(`the result for queue ${type.queue} would not arrive as sent: ${problem}`);
     }
     return outcome;
 }

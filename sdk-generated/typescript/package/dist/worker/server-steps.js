@@ -3,19 +3,13 @@
 import { setMaxListeners } from 'node:events';
 import { AgwpError, IgnoredFieldsError, isPageOfProxy, LostClaim, mayPass } from '../errors.js';
 import { pause } from '../pause.js';
-import { WaitingForChildren } from './steps.js';
+import { lostClaim, WaitingForChildren } from './steps.js';
 const FIRST_PAUSE_MS = 100;
 const PAUSE_MS_MAX = 2_000;
-/** @internal The error of a step whose claim is already known to be lost. */
-export function lostClaim(why) {
-    return new LostClaim({ status: 0, code: 'not_found', detail: `the claim is lost: ${why}`, fieldErrors: [] });
-}
 /** @internal Stores the steps of a claimed job on the server. Retries transient failures for as long as the claim lasts. */
 export class ServerSteps {
     #client;
     #claim;
-    /** Resolves when the requests that may release the claim have ended. They are sent one at a time. */
-    #releasing = Promise.resolve();
     constructor(client, claim) {
         this.#client = client;
         this.#claim = claim;
@@ -29,9 +23,15 @@ export class ServerSteps {
         return (await this.#fenced(this.#save({ name, value }))).step;
     }
     async children(name, jobs) {
-        const saving = this.#releasing.then(() => this.#saveAndWait(name, jobs));
-        this.#releasing = saving.catch(() => { });
-        await this.#fenced(saving);
+        try {
+            await this.#fenced(this.#saveAndWait(name, jobs));
+        }
+        catch (error) {
+            if (error instanceof AgwpError && error.fieldErrors.some(({ field }) => field === 'wait')) {
+                return undefined;
+            }
+            throw error;
+        }
         const children = [];
         let pageToken;
         do {
@@ -40,6 +40,9 @@ export class ServerSteps {
             pageToken = page.nextPageToken;
         } while (pageToken);
         return children;
+    }
+    onLost(listener) {
+        this.#claim.onEnd = listener;
     }
     #find(name, pageToken) {
         const { job, label: worker, fencingToken } = this.#claim;
@@ -76,8 +79,6 @@ export class ServerSteps {
             if (!(error instanceof LostClaim)) {
                 throw error;
             }
-            // A concurrent call of children may be the cause, so its response decides.
-            await this.#releasing;
             this.#claim.lose(error.message, error.reason);
             throw this.#claim.isReleased ? new WaitingForChildren() : error;
         }

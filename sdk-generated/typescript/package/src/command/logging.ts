@@ -1,6 +1,5 @@
 import { writeJson } from '../json.js';
 import type { Job } from '../models/Job.js';
-import { stackTraceOf } from '../worker/stack-trace.js';
 import type { WorkerListener } from '../worker/worker.js';
 
 export const LEVELS = ['error', 'warn', 'info', 'debug'] as const;
@@ -24,19 +23,21 @@ export function startLog(threshold: Level, format: 'text' | 'json'): Log {
   // Node.js prints warnings through a listener of its own.
   process
     .removeAllListeners('warning')
-    .on('warning', (warning: Error & { detail?: string }) => log('warn', warning.message, { detail: warning.detail }));
+    .on('warning', (warning: Error & { detail?: string }) =>
+      log(warning.name === 'AgwpError' ? 'error' : 'warn', warning.message, { detail: warning.detail }),
+    );
   return log;
 }
 
 /** Logs the events of each job. The worker itself warns when the server is unreachable. */
-export function loggingListener(log: Log): WorkerListener {
+export function loggingListener(log: Log, traceOf: (thrown: unknown) => string): WorkerListener {
   const logJob = (level: Level, job: Job, event: string, detail?: string) => {
     const { jobId, queue, type, attempts } = job;
     log(level, `job ${jobId} (${type === undefined ? queue : `${queue}, ${type}`}) ${event}`, { job_id: jobId, queue, type, attempts, detail });
   };
   return {
     claimed: (job) => logJob('debug', job, 'was claimed'),
-    handlerFailed: (job, thrown) => logJob('error', job, 'threw an error', stackTraceOf(thrown)),
+    handlerFailed: (job, thrown) => logJob('error', job, 'threw an error', traceOf(thrown)),
     reported: (job, { verdict, reason, text }) => {
       const hasOutcome = verdict !== 'none';
       logJob(hasOutcome ? 'info' : 'warn', job, (hasOutcome ? [verdict, text] : ['has no outcome', reason, text]).filter(Boolean).join(': '));

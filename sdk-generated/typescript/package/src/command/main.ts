@@ -1,10 +1,12 @@
 import { AgwpError } from '../errors.js';
+import { maskSecrets } from '../mask.js';
 import { stackTraceOf } from '../worker/stack-trace.js';
 import { Worker } from '../worker/worker.js';
 import { loadRouter } from './load-router.js';
 import { loggingListener, startLog } from './logging.js';
 import type { Log } from './logging.js';
 import { HELP, parseOptions } from './options.js';
+import { containRejections } from './rejections.js';
 
 /** The exit statuses are those of ag-worker. */
 const EXIT = { stopped: 0, usage: 2, rejected: 4, internal: 70 };
@@ -37,7 +39,7 @@ async function run(args: string[]): Promise<number> {
     worker = await newWorker(options, log);
   } catch (error) {
     const { message, cause } = error as Error;
-    log('error', message, { detail: cause === undefined ? undefined : stackTraceOf(cause) });
+    log('error', message, { detail: cause === undefined ? undefined : maskSecrets(stackTraceOf(cause)) });
     return EXIT.usage;
   }
   return work(worker, options, log);
@@ -51,7 +53,11 @@ async function newWorker(options: Options, log: Log): Promise<Worker> {
   if (unknown !== undefined) {
     throw new Error(`the router has no handler for the queue ${unknown}; choose from ${router.queues.join(', ')}`);
   }
-  const worker = new Worker(client, { ...options.worker, queues, handler: router.handler, listener: loggingListener(log) });
+  const traceOf = (thrown: unknown) => client.connection.bearer.mask(stackTraceOf(thrown));
+  const handler = containRejections(router.handler, (reason, jobId) => {
+    log('error', `unhandled rejection${jobId === undefined ? '' : ` in the handler of job ${jobId}`}`, { job_id: jobId, detail: traceOf(reason) });
+  });
+  const worker = new Worker(client, { ...options.worker, queues, handler, listener: loggingListener(log, traceOf) });
   log('info', `worker ${options.worker.label} claims from ${queues.join(', ')} with concurrency ${options.worker.concurrency}`);
   return worker;
 }
@@ -64,11 +70,7 @@ async function work(worker: Worker, { worker: { label, graceSeconds } }: Options
     log('info', `worker ${label} stopped`);
     return EXIT.stopped;
   } catch (error) {
-    if (error instanceof AgwpError) {
-      log('error', `the server rejected the worker's claim: ${error.message}`);
-      return EXIT.rejected;
-    }
-    log('error', `worker ${label} failed`, { detail: stackTraceOf(error) });
-    return EXIT.internal;
+    // The worker has logged the error.
+    return error instanceof AgwpError ? EXIT.rejected : EXIT.internal;
   }
 }

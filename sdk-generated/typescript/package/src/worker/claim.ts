@@ -22,6 +22,8 @@ export function againInMs(leaseMs: number, leftMs: number, problem: unknown): nu
 export class Claim {
   /** Called when the claim is lost before its report. */
   onLost: (() => void) | undefined;
+  /** Called when the claim is lost, released or reported. */
+  onEnd: (() => void) | undefined;
   /** Whether the handler has the signal. Nothing shows whether it has then seen the abort, for example through `AbortSignal.any`. */
   signalWasRead = false;
   readonly #heartbeats: Heartbeats;
@@ -172,6 +174,7 @@ export class Claim {
     clearTimeout(this.#timeout);
     this.#log?.stop();
     this.#heartbeats.forget(this);
+    this.onEnd?.();
   }
 
   /** When the next heartbeat is to be sent. */

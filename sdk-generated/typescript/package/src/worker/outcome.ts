@@ -14,6 +14,11 @@ const POSTPONE_SECONDS_MAX = 2_592_000;
 export type Completion = Omit<CompleteJobRequest, 'worker' | 'fencingToken'>;
 export type Failure = Omit<FailJobRequest, 'worker' | 'fencingToken'>;
 
+/** @internal Makes the job dead, because a retry would repeat work that is done. */
+export class UnstorableResult extends TypeError {
+  override readonly name = 'UnstorableResult';
+}
+
 /** An outcome that the handler of a job type with this result may return. `~result` exists only for the compiler. */
 export type TypedOutcome<Returned> = Outcome & { readonly '~result'?: [Returned] };
 
@@ -41,10 +46,15 @@ export class Outcome {
   /**
    * A passed outcome whose result is stored as if a typed handler had returned the value. Use it to add a summary or an attestation.
    *
-   * @throws TypeError if JSON cannot represent the value
+   * @throws TypeError if JSON cannot represent the value. If the handler does not catch it, the job is dead with the reason `invalid_result`
    */
   static passedWith<Returned>(result: Returned, summary?: string): TypedOutcome<Returned> {
-    const encoded = encodeResult(result);
+    let encoded: Record<string, unknown> | undefined;
+    try {
+      encoded = encodeResult(result);
+    } catch (error) {
+      throw new UnstorableResult(`the result cannot be stored: ${String(error)}`);
+    }
     return encoded === undefined ? Outcome.passed(summary) : Outcome.passed(summary).withResult(encoded);
   }
 
@@ -139,6 +149,11 @@ export class Outcome {
     return this.fails ?? {};
   }
 
+  /** @internal Returns the outcome with the message of its failure transformed. */
+  mapMessage(transform: (message: string) => string): Outcome {
+    return typeof this.fails?.message === 'string' ? new Outcome(undefined, { ...this.fails, message: transform(this.fails.message) }) : this;
+  }
+
   #with(more: Partial<Completion>): Outcome {
     if (this.completes === undefined) {
       throw new TypeError('only passed and failed carry a result, a log URL or an attestation');
@@ -149,12 +164,7 @@ export class Outcome {
 
 /** Returns the outcome with a copy of its result. @internal */
 export function snapshot(outcome: Outcome): Outcome {
-  try {
-    return outcome.result === undefined ? outcome : outcome.withResult(parseJson(writeJson(outcome.result)) as Record<string, unknown>);
-  } catch {
-    // The report rejects a result that is not JSON.
-    return outcome;
-  }
+  return outcome.result === undefined ? outcome : outcome.withResult(parseJson(writeJson(outcome.result)) as Record<string, unknown>);
 }
 
 /** @internal */

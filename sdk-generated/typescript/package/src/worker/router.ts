@@ -2,7 +2,7 @@ import { decode, describeIssues } from '../decode.js';
 import type { JobType } from '../job-type.js';
 import { resultProblem } from '../typed-result.js';
 import { throttledWarning } from '../warnings.js';
-import { clipped, isOutcome, Outcome } from './outcome.js';
+import { clipped, isOutcome, Outcome, UnstorableResult } from './outcome.js';
 import type { TypedOutcome } from './outcome.js';
 import type { ClaimedJob } from './worker.js';
 
@@ -16,7 +16,7 @@ export type HandlerReturn<Returned> = unknown extends Returned
 /**
  * Handles a job of one type, and may be async. Return an `Outcome`, or any other value to pass the job: an object becomes the result, and
  * another value the result `{ value }`. Throw {@link JobFailed} for a failed outcome. Any other error is retried. A returned error
- * counts as thrown.
+ * counts as thrown. A result that cannot be stored makes the job dead, with the reason `invalid_result`.
  */
 export type TypedHandler<Payload, Returned = unknown> = (payload: Payload, job: ClaimedJob) => HandlerReturn<Returned>;
 
@@ -40,8 +40,8 @@ export class JobFailed extends Error {
   }
 }
 
-/** @internal The jobs that a router has passed to the handler of a strict job type. */
-export const STRICT_JOBS = new WeakSet<ClaimedJob>();
+/** @internal The jobs that a router has passed to the handler of a job type with `strict: false`. */
+export const LENIENT_JOBS = new WeakSet<ClaimedJob>();
 
 type Route = (job: ClaimedJob) => Promise<Outcome>;
 
@@ -134,8 +134,8 @@ function catchingFailed(handler: (job: ClaimedJob) => Outcome | Promise<Outcome>
 }
 
 async function decodeAndHandle<Payload>(job: ClaimedJob, type: JobType<never, Payload>, handler: TypedHandler<Payload>): Promise<Outcome> {
-  if (type.strict) {
-    STRICT_JOBS.add(job);
+  if (type.strict === false) {
+    LENIENT_JOBS.add(job);
   }
   // The handler gets a copy, so it cannot change the payload digest of the job's statement.
   const decoded = await decode(type.schema, job.payload);
@@ -144,9 +144,10 @@ async function decodeAndHandle<Payload>(job: ClaimedJob, type: JobType<never, Pa
   }
   const returned = await handler(decoded.value, job);
   const outcome = isOutcome(returned) ? returned : passedWith(returned);
-  const problem = type.result !== undefined && outcome.verdict === 'passed' ? await resultProblem(type.result, outcome.result) : undefined;
+  const problem =
+    type.result !== undefined && outcome.verdict === 'passed' ? await resultProblem(type.result, outcome.result).catch(String) : undefined;
   if (problem !== undefined) {
-    throw new TypeError(`the result for queue ${type.queue} would not arrive as sent: ${problem}`);
+    throw new UnstorableResult(`the result for queue ${type.queue} would not arrive as sent: ${problem}`);
   }
   return outcome;
 }

@@ -9,23 +9,16 @@ import type { SaveStepRequest } from '../models/SaveStepRequest.js';
 import type { SaveStepResponse } from '../models/SaveStepResponse.js';
 import { pause } from '../pause.js';
 import type { Claim } from './claim.js';
-import { WaitingForChildren } from './steps.js';
+import { lostClaim, WaitingForChildren } from './steps.js';
 import type { StepStore, StoredStep } from './steps.js';
 
 const FIRST_PAUSE_MS = 100;
 const PAUSE_MS_MAX = 2_000;
 
-/** @internal The error of a step whose claim is already known to be lost. */
-export function lostClaim(why: string): LostClaim {
-  return new LostClaim({ status: 0, code: 'not_found', detail: `the claim is lost: ${why}`, fieldErrors: [] });
-}
-
 /** @internal Stores the steps of a claimed job on the server. Retries transient failures for as long as the claim lasts. */
 export class ServerSteps implements StepStore {
   readonly #client: AgwpClient;
   readonly #claim: Claim;
-  /** Resolves when the requests that may release the claim have ended. They are sent one at a time. */
-  #releasing: Promise<unknown> = Promise.resolve();
 
   constructor(client: AgwpClient, claim: Claim) {
     this.#client = client;
@@ -42,10 +35,15 @@ export class ServerSteps implements StepStore {
     return (await this.#fenced(this.#save({ name, value }))).step;
   }
 
-  async children(name: string, jobs: EnqueueJobRequest[]): Promise<Job[]> {
-    const saving = this.#releasing.then(() => this.#saveAndWait(name, jobs));
-    this.#releasing = saving.catch(() => {});
-    await this.#fenced(saving);
+  async children(name: string, jobs: EnqueueJobRequest[]): Promise<Job[] | undefined> {
+    try {
+      await this.#fenced(this.#saveAndWait(name, jobs));
+    } catch (error) {
+      if (error instanceof AgwpError && error.fieldErrors.some(({ field }) => field === 'wait')) {
+        return undefined;
+      }
+      throw error;
+    }
     const children: Job[] = [];
     let pageToken: string | undefined;
     do {
@@ -54,6 +52,10 @@ export class ServerSteps implements StepStore {
       pageToken = page.nextPageToken;
     } while (pageToken);
     return children;
+  }
+
+  onLost(listener: () => void): void {
+    this.#claim.onEnd = listener;
   }
 
   #find(name: string, pageToken: string | undefined): Promise<FindStepResponse> {
@@ -91,8 +93,6 @@ export class ServerSteps implements StepStore {
       if (!(error instanceof LostClaim)) {
         throw error;
       }
-      // A concurrent call of children may be the cause, so its response decides.
-      await this.#releasing;
       this.#claim.lose(error.message, error.reason);
       throw this.#claim.isReleased ? new WaitingForChildren() : error;
     }

@@ -1,13 +1,19 @@
 import { decode, describeIssues } from '../decode.js';
+import { AgwpError, LostClaim, mayPass } from '../errors.js';
 import type { PayloadSchema } from '../job-type.js';
 import type { EnqueueJobRequest } from '../models/EnqueueJobRequest.js';
 import type { Job } from '../models/Job.js';
 import type { Step } from '../models/Step.js';
 import { strictProblem } from '../round-trip.js';
+import { jsonViolation } from '../server-limits.js';
+import { matchChildren } from './match-children.js';
 import { Outcome } from './outcome.js';
+import { StepGate } from './step-gate.js';
 
 const NAME = /^[A-Za-z0-9._:/@-]{1,128}$/;
 const CHILDREN_MAX = 1_000;
+const VALUE_BYTES_MAX = 64 * 1024;
+const REJECTED_CONTENT_STATUSES = [400, 413];
 
 /** Unwinds a handler whose claim `job.children` has released. It is not a failure: let it propagate. The worker reports nothing in any case. */
 export class WaitingForChildren extends Error {
@@ -20,6 +26,26 @@ export class WaitingForChildren extends Error {
   }
 }
 
+/**
+ * A step cannot be saved or replayed, so the job becomes dead without a retry. Catching this error does not change that: later calls of `step` and
+ * `children` throw it again, and the handler's outcome is ignored.
+ */
+export class InvalidStepError extends TypeError {
+  /** The reason in the job's `lastError`. */
+  readonly reason: 'invalid_step' | 'children_mismatch';
+
+  constructor(message: string, reason: 'invalid_step' | 'children_mismatch' = 'invalid_step') {
+    super(message);
+    this.name = 'InvalidStepError';
+    this.reason = reason;
+  }
+}
+
+/** @internal The error of a step whose claim is already known to be lost. */
+export function lostClaim(why: string): LostClaim {
+  return new LostClaim({ status: 0, code: 'not_found', detail: `the claim is lost: ${why}`, fieldErrors: [] });
+}
+
 /** @internal */
 export type StoredStep = Pick<Step, 'value' | 'wait'>;
 
@@ -27,32 +53,33 @@ export type StoredStep = Pick<Step, 'value' | 'wait'>;
 export interface StepStore {
   find(name: string): Promise<StoredStep | undefined>;
   save(name: string, value: { value: unknown }): Promise<StoredStep>;
-  children(name: string, jobs: EnqueueJobRequest[]): Promise<Job[]>;
+  /** Resolves with undefined if the name belongs to a step with a value. */
+  children(name: string, jobs: EnqueueJobRequest[]): Promise<Job[] | undefined>;
+  /** Sets the function to call when the claim is lost or released. */
+  onLost(listener: () => void): void;
 }
 
-/** @internal The steps of one attempt: unique names, and the encoding of their values. */
+/** @internal The steps of one attempt: unique names, the encoding of their values, and the errors that make the job dead. */
 export class Steps {
   readonly #store: StepStore;
   readonly #names = new Set<string>();
+  readonly #gate = new StepGate((isAfterHandler) => this.#admit(isAfterHandler));
+  #invalid: InvalidStepError | undefined;
 
   constructor(store: StepStore) {
     this.#store = store;
+    store.onLost(() => this.#gate.lose());
   }
 
   step(name: string, run: () => unknown, schema: PayloadSchema<unknown> | undefined): Promise<unknown> {
-    return this.#using(name, async () => {
+    return this.#using(name, () => {
       if (typeof run !== 'function') {
         throw new TypeError(`step ${name} requires a function`);
       }
-      const step = (await this.#store.find(name)) ?? (await this.#save(name, await run(), schema));
-      if (step.wait) {
-        throw new TypeError(`an earlier attempt used the step name ${name} for children`);
+      if (schema !== undefined && typeof schema?.['~standard']?.validate !== 'function') {
+        throw new TypeError(`the schema of step ${name} must implement Standard Schema`);
       }
-      const decoded = await decode(schema, step.value?.value);
-      if (decoded.issues) {
-        throw new TypeError(`the saved step ${name} does not match its schema: ${describeIssues('value', decoded.issues)}`);
-      }
-      return decoded.value;
+      return this.#gate.step(() => this.#replayOrRun(name, run, schema));
     });
   }
 
@@ -61,20 +88,73 @@ export class Steps {
       if (!Array.isArray(jobs) || jobs.length > CHILDREN_MAX) {
         throw new TypeError(`the children of step ${name} must be an array of 0..${CHILDREN_MAX} requests`);
       }
-      return this.#store.children(name, [...jobs]);
+      const requests = [...jobs];
+      return this.#gate.release(() => this.#collect(name, requests));
     });
   }
 
-  #save(name: string, value: unknown, schema: PayloadSchema<unknown> | undefined): Promise<StoredStep> {
-    const problem = strictProblem('value', schema, value);
-    if (problem !== undefined) {
-      throw new TypeError(`step ${name} cannot be saved, because its value would not arrive as sent: ${problem}`);
+  /** Waits for the steps that the handler has left running. Resolves with the error that makes the job dead, if there is one. */
+  async finish(): Promise<InvalidStepError | undefined> {
+    await this.#gate.drain();
+    return this.#invalid;
+  }
+
+  async #replayOrRun(name: string, run: () => unknown, schema: PayloadSchema<unknown> | undefined): Promise<unknown> {
+    const step = (await this.#store.find(name)) ?? (await this.#save(name, await run(), schema));
+    if (step.wait) {
+      throw this.#invalidate(`an earlier attempt used the step name ${name} for children`);
     }
-    return this.#store.save(name, { value });
+    const decoded = await decode(schema, step.value?.value);
+    if (decoded.issues) {
+      throw this.#invalidate(`the saved step ${name} does not match its schema: ${describeIssues('value', decoded.issues)}`);
+    }
+    return decoded.value;
+  }
+
+  async #save(name: string, value: unknown, schema: PayloadSchema<unknown> | undefined): Promise<StoredStep> {
+    const change = strictProblem('value', schema, value);
+    if (change !== undefined) {
+      throw this.#invalidate(`step ${name} cannot be saved, because its value would not arrive as sent: ${change}`);
+    }
+    const violation = jsonViolation('step', { value }, VALUE_BYTES_MAX);
+    if (violation !== undefined) {
+      throw this.#invalidate(`step ${name} cannot be saved: ${violation}`);
+    }
+    try {
+      return await this.#store.save(name, { value });
+    } catch (error) {
+      const isRejected = error instanceof AgwpError && REJECTED_CONTENT_STATUSES.includes(error.status) && !mayPass(error);
+      throw isRejected ? this.#invalidate(`step ${name} cannot be saved: ${(error as Error).message}`) : error;
+    }
+  }
+
+  async #collect(name: string, requests: EnqueueJobRequest[]): Promise<Job[]> {
+    const stored = await this.#store.children(name, requests);
+    if (stored === undefined) {
+      throw this.#invalidate(`an earlier attempt used the step name ${name} for a value`);
+    }
+    const matched = matchChildren(requests, stored);
+    if (typeof matched === 'string') {
+      const message = `the children of step ${name} differ from the stored ones: ${matched}; compute values that vary in a step`;
+      throw this.#invalidate(message, 'children_mismatch');
+    }
+    return matched;
+  }
+
+  #invalidate(message: string, reason?: InvalidStepError['reason']): InvalidStepError {
+    this.#invalid ??= new InvalidStepError(message, reason);
+    return this.#invalid;
+  }
+
+  #admit(isAfterHandler: boolean): void {
+    if (this.#invalid !== undefined || isAfterHandler) {
+      throw this.#invalid ?? lostClaim('its handler has returned');
+    }
   }
 
   /** Reserves the name for the rest of the attempt, unless `call` fails. */
   async #using<T>(name: string, call: () => Promise<T>): Promise<T> {
+    this.#admit(false);
     if (typeof name !== 'string' || !NAME.test(name)) {
       throw new TypeError(`a step name must be 1..128 characters of A-Z a-z 0-9 . _ : / @ -, got ${name}`);
     }

@@ -1,4 +1,3 @@
-import { AsyncResource } from 'node:async_hooks';
 import { Buffer } from 'node:buffer';
 import { randomUUID } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
@@ -14,10 +13,12 @@ import type { ClaimJobResponse } from '../models/ClaimJobResponse.js';
 import type { EnqueueJobRequest } from '../models/EnqueueJobRequest.js';
 import type { Job } from '../models/Job.js';
 import { pause, settlesWithin } from '../pause.js';
-import { unreachableWarning, warn } from '../warnings.js';
+import { logError, unreachableWarning, warn } from '../warnings.js';
+import { outcomeOf } from './attempt.js';
 import { Claim } from './claim.js';
 import { Heartbeats } from './heartbeats.js';
-import { clipped, inCharacters, isOutcome, isRetry, Outcome, snapshot, TEXT_CHARS_MAX } from './outcome.js';
+import { inCharacters, isRetry, snapshot, TEXT_CHARS_MAX } from './outcome.js';
+import type { Outcome } from './outcome.js';
 import { Pipeline } from './pipeline.js';
 import { Reports } from './reports.js';
 import type { Report } from './reports.js';
@@ -25,7 +26,7 @@ import { Router } from './router.js';
 import { ServerSteps } from './server-steps.js';
 import { stackTraceOf, wordsOf } from './stack-trace.js';
 import { Steps } from './steps.js';
-import type { StepStore } from './steps.js';
+import type { InvalidStepError, StepStore } from './steps.js';
 import { Watchdog } from './watchdog.js';
 
 const LEASE_SECONDS_DEFAULT = 60;
@@ -42,6 +43,8 @@ const GRACE_SECONDS_MAX = 86_400;
 const QUEUES_MAX = 32;
 const JOBS_PER_CLAIM_MAX = 1_000;
 const UNAVAILABLE_PAUSE_MS_MAX = 5_000;
+/** A shutdown logs that it is waiting if a cancelled handler takes longer than this to return. */
+const QUIET_WAIT_MS = 500;
 const RELEASE_WITHIN_MS = 30_000;
 /** For reports that are broken off to tell the listener so. */
 const TELL_WITHIN_MS = 1_000;
@@ -116,7 +119,7 @@ export interface WorkerOptions {
   logStackTraces?: boolean;
   /**
    * How many handlers may keep running without a slot. A handler is abandoned if it is still running 5 seconds after its job timed out or its
-   * claim was lost, and `close()` does not wait for it. 0..1000. Defaults to 0.
+   * claim was lost, and `close()` does not wait for it. `run()` then rejects when the worker has closed. 0..1000. Defaults to 0.
    */
   maxAbandonedHandlers?: number;
 }
@@ -243,12 +246,16 @@ export class ClaimedJob {
    *
    * @param name unique within the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`
    * @param run returns plain JSON of up to 64 KiB, or undefined; may be async
-   * @throws TypeError if the name is invalid or was already used in this attempt, or the value would not be restored as it was returned
+   * @throws InvalidStepError if the value cannot be stored, or would not be restored as it was returned. The job becomes dead
+   * @throws TypeError if the name is invalid or was already used in this attempt
    * @throws LostClaim if the claim is lost
-   * @throws AgwpError if the server rejects the step
+   * @throws AgwpError if the server rejects the request for another reason
    */
   step<T>(name: string, run: () => T | PromiseLike<T>): Promise<T>;
-  /** A step whose value the schema validates and decodes, as for a strict job type. The value can then contain a `Date`, for example. */
+  /**
+   * A step whose value the schema validates and decodes, like a payload. The value can then contain a `Date`, for example. A saved value that
+   * the schema rejects causes an `InvalidStepError`.
+   */
   step<Input, Output>(name: string, run: () => Input | PromiseLike<Input>, schema: PayloadSchema<Input, Output>): Promise<Output>;
   step(name: string, run: () => unknown, schema?: PayloadSchema<unknown>): Promise<unknown> {
     return this.#steps.step(name, run, schema);
@@ -258,12 +265,19 @@ export class ClaimedJob {
    * Enqueues the jobs once, and resolves with them in request order when all have finished, with any outcome.
    *
    * While a child is unfinished, the call releases the claim without using an attempt, and rejects with `WaitingForChildren`. The handler
-   * later runs again from its start, so put earlier work in a `step`. The name and the other errors are as for `step`.
+   * later runs again from its start, so put earlier work in a `step`. The call first waits for steps that are running concurrently.
+   * The name and the other errors are as for `step`.
    *
    * @param jobs 0 to 1000 requests, for example from a job type's `request`, without `requestId`, `uniqueKey` or `sequenceKey`
+   * @throws InvalidStepError if an earlier attempt enqueued other jobs under this name; their order may differ. The job becomes dead
    */
   children(name: string, jobs: readonly EnqueueJobRequest[]): Promise<Job[]> {
     return this.#steps.children(name, jobs);
+  }
+
+  /** @internal Returns no promise if the handler has used no step. */
+  finishSteps(): Promise<InvalidStepError | undefined> | undefined {
+    return this.#stepsIfUsed?.finish();
   }
 
   get #steps(): Steps {
@@ -299,6 +313,7 @@ export class Worker {
   readonly #listener: WorkerListener;
   readonly #logStackTraces: boolean;
   readonly #watchdog: Watchdog;
+  readonly #mask = (text: string) => this.#client.connection.bearer.mask(text);
   readonly #warnUnreachable = unreachableWarning();
   readonly #heartbeats: Heartbeats;
   readonly #reports: Reports;
@@ -311,6 +326,7 @@ export class Worker {
   #claiming: Promise<void> | undefined;
   #closed: Promise<void> | undefined;
   #draining = false;
+  #isWaitingForHandlers = false;
   #wake: () => void = () => {};
 
   /** Creates a worker for the typed handlers of a router. It throws as the other constructor does. */
@@ -373,10 +389,11 @@ export class Worker {
   }
 
   /**
-   * Claims and works until `close()`; resolves when the last handler is done. A worker runs once.
+   * Claims and works until `close()`; resolves when the last handler is done. A worker runs once. It also logs the error that stops it.
    *
    * @throws UnfencedServer see `requireFencing`
    * @throws AgwpError when the server refuses the claim for good, for example an argument out of its range
+   * @throws Error after the shutdown, if the worker has abandoned a handler
    */
   async run(): Promise<void> {
     if (this.#claiming !== undefined) {
@@ -385,17 +402,25 @@ export class Worker {
     this.#claiming = this.#claimWhileOpen();
     try {
       await this.#claiming;
-    } finally {
       await this.close();
+      if (this.#watchdog.failure !== undefined) {
+        throw this.#watchdog.failure;
+      }
+    } catch (error) {
+      const status = error instanceof AgwpError ? ` (${error.code}, HTTP ${error.status})` : '';
+      logError(this.#mask(`worker ${this.#label} stopped: ${wordsOf(error)}${status}`));
+      // A warning is emitted asynchronously, and the caller may exit.
+      await Promise.all([this.close(), nextTurn()]);
+      throw error;
     }
   }
 
   /**
-   * Runs the worker until SIGTERM, SIGINT or `close()`, and resolves when it has shut down gracefully. Further signals are ignored until then.
-   * Rejects with a fatal error as `run()` does.
+   * Runs the worker until SIGTERM, SIGINT or `close()`, and resolves when it has shut down gracefully. Rejects with a fatal error as `run()` does.
+   * Further signals are ignored until the worker logs that it is waiting for cancelled handlers. A signal then abandons those handlers.
    */
   async runUntilSignal(): Promise<void> {
-    const close = () => void this.close();
+    const close = () => (this.#isWaitingForHandlers ? this.#watchdog.abandonAll('the worker received another signal') : void this.close());
     process.on('SIGTERM', close).on('SIGINT', close);
     try {
       await this.run();
@@ -406,8 +431,8 @@ export class Worker {
 
   /**
    * Claims no more; waits for running handlers for the grace time, then aborts their signals and hands their claims back. Resolves when
-   * that is done. A handler that ignores its signal is waited for 30 seconds more; then `job.isLost` is true, and its lease is left to run out.
-   * An outcome that still has no answer then is told to the listener as `unknown`.
+   * that is done. The worker waits without a limit for a handler that ignores its signal, and renews its lease. An outcome that
+   * is unacknowledged 30 seconds after the last handler has returned reaches the listener as `unknown`.
    * A handler may call it but not await it, which would be to wait for itself.
    */
   close(): Promise<void> {
@@ -427,16 +452,25 @@ export class Worker {
       for (const claim of this.#works.keys()) {
         claim.cancel('the worker closes');
       }
+      await this.#waitForHandlers();
       await settlesWithin(RELEASE_WITHIN_MS, done);
     }
     this.#ended.abort();
     for (const claim of this.#works.keys()) {
-      claim.lose('its handler did not stop when the worker closed');
+      claim.lose('the worker closed');
       claim.end();
     }
-    this.#watchdog.close();
     this.#heartbeats.standIn.close();
     await settlesWithin(TELL_WITHIN_MS, done);
+  }
+
+  async #waitForHandlers(): Promise<void> {
+    const idle = this.#watchdog.idle();
+    if (!(await settlesWithin(QUIET_WAIT_MS, idle))) {
+      this.#isWaitingForHandlers = true;
+      warn(`worker ${this.#label} is waiting for the cancelled handlers of these jobs to return: ${this.#watchdog.runningIds.join(', ')}`);
+      await idle;
+    }
   }
 
   async #claimWhileOpen(): Promise<void> {
@@ -622,11 +656,12 @@ export class Worker {
           this.#handlerFailed(claim, thrown);
         }
       },
+      this.#mask,
     );
   }
 
   #handlerFailed(claim: Claim, thrown: unknown): void {
-    const trace = stackTraceOf(thrown);
+    const trace = this.#mask(stackTraceOf(thrown));
     if (this.#logStackTraces) {
       claim.writeLog(Buffer.from(`\nThe handler failed:\n${trace}\n`));
     }
@@ -668,7 +703,7 @@ export class Worker {
 
   /** A listener may be `async`, whatever its type says. */
   #hear(tell: () => unknown): void {
-    const warnOf = (thrown: unknown) => warn(`a listener of the worker ${this.#label} threw: ${wordsOf(thrown)}`);
+    const warnOf = (thrown: unknown) => warn(this.#mask(`a listener of the worker ${this.#label} threw: ${wordsOf(thrown)}`));
     try {
       const returned = tell();
       if (typeof returned === 'object') {
@@ -677,19 +712,6 @@ export class Worker {
     } catch (thrown) {
       warnOf(thrown);
     }
-  }
-}
-
-/** @internal Runs a handler, and returns the outcome to report. */
-export async function outcomeOf(handler: JobHandler, job: ClaimedJob, onError: (thrown: unknown) => void): Promise<Outcome> {
-  try {
-    // The next job follows from this one, and is not to find what this has put into an AsyncLocalStorage.
-    const outcome: unknown = await new AsyncResource('agwp-job').runInAsyncScope(() => handler(job));
-    return isOutcome(outcome) ? outcome : Outcome.retry('no_outcome', `the handler returned no Outcome (${typeof outcome})`);
-  } catch (thrown) {
-    // The worker's boundary: whatever a handler throws ends its attempt, never the worker, and never in silence.
-    onError(thrown);
-    return Outcome.retry('handler_failed', clipped(wordsOf(thrown)));
   }
 }
 

@@ -17,6 +17,8 @@ export declare class Claim {
     readonly label: string;
     /** Called when the claim is lost before its report. */
     onLost: (() => void) | undefined;
+    /** Called when the claim is lost, released or reported. */
+    onEnd: (() => void) | undefined;
     /** Whether the handler has the signal. Nothing shows whether it has then seen the abort, for example through `AbortSignal.any`. */
     signalWasRead: boolean;
     /** @param atOnce when the claim may be older than its answer, because that came late */

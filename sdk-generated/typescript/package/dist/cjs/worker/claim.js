@@ -24,6 +24,8 @@ class Claim {
     label;
     /** Called when the claim is lost before its report. */
     onLost;
+    /** Called when the claim is lost, released or reported. */
+    onEnd;
     /** Whether the handler has the signal. Nothing shows whether it has then seen the abort, for example through `AbortSignal.any`. */
     signalWasRead = false;
     #heartbeats;
@@ -154,6 +156,7 @@ class Claim {
         clearTimeout(this.#timeout);
         this.#log?.stop();
         this.#heartbeats.forget(this);
+        this.onEnd?.();
     }
     /** When the next heartbeat is to be sent. */
     get dueMs() {

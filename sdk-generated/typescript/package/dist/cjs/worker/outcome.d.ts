@@ -24,7 +24,7 @@ export declare class Outcome {
     /**
      * A passed outcome whose result is stored as if a typed handler had returned the value. Use it to add a summary or an attestation.
      *
-     * @throws TypeError if JSON cannot represent the value
+     * @throws TypeError if JSON cannot represent the value. If the handler does not catch it, the job is dead with the reason `invalid_result`
      */
     static passedWith<Returned>(result: Returned, summary?: string): TypedOutcome<Returned>;
     /** The validation ran to its end and found something wrong. @param summary for people, at most 4096 characters */

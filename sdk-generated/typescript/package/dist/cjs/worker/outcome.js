@@ -3,7 +3,7 @@
 "use strict";
 var _a;
 Object.defineProperty(exports, "__esModule", { value: true });
-exports.Outcome = exports.TEXT_CHARS_MAX = void 0;
+exports.Outcome = exports.UnstorableResult = exports.TEXT_CHARS_MAX = void 0;
 exports.snapshot = snapshot;
 exports.isRetry = isRetry;
 exports.clipped = clipped;
@@ -17,6 +17,11 @@ const typed_result_js_1 = require("../typed-result.js");
 /** The longest summary or message the contract takes, in characters. */
 exports.TEXT_CHARS_MAX = 4096;
 const POSTPONE_SECONDS_MAX = 2_592_000;
+/** @internal Makes the job dead, because a retry would repeat work that is done. */
+class UnstorableResult extends TypeError {
+    name = 'UnstorableResult';
+}
+exports.UnstorableResult = UnstorableResult;
 /**
  * How an attempt ended: with a verdict (`passed`, `failed`), which completes the job, or without one (`retry`, `dead`), which fails the
  * attempt. `postpone` releases the job instead. Two that report the same are deeply equal.
@@ -36,10 +41,16 @@ class Outcome {
     /**
      * A passed outcome whose result is stored as if a typed handler had returned the value. Use it to add a summary or an attestation.
      *
-     * @throws TypeError if JSON cannot represent the value
+     * @throws TypeError if JSON cannot represent the value. If the handler does not catch it, the job is dead with the reason `invalid_result`
      */
     static passedWith(result, summary) {
-        const encoded = (0, typed_result_js_1.encodeResult)(result);
+        let encoded;
+        try {
+            encoded = (0, typed_result_js_1.encodeResult)(result);
+        }
+        catch (error) {
+            throw new UnstorableResult(`the result cannot be stored: ${String(error)}`);
+        }
         return encoded === undefined ? _a.passed(summary) : _a.passed(summary).withResult(encoded);
     }
     /** The validation ran to its end and found something wrong. @param summary for people, at most 4096 characters */
@@ -119,6 +130,10 @@ class Outcome {
     failure() {
         return this.fails ?? {};
     }
+    /** @internal Returns the outcome with the message of its failure transformed. */
+    mapMessage(transform) {
+        return typeof this.fails?.message === 'string' ? new _a(undefined, { ...this.fails, message: transform(this.fails.message) }) : this;
+    }
     #with(more) {
         if (this.completes === undefined) {
             throw new TypeError('only passed and failed carry a result, a log URL or an attestation');
@@ -130,13 +145,7 @@ exports.Outcome = Outcome;
 _a = Outcome;
 /** Returns the outcome with a copy of its result. @internal */
 function snapshot(outcome) {
-    try {
-        return outcome.result === undefined ? outcome : outcome.withResult((0, json_js_1.parseJson)((0, json_js_1.writeJson)(outcome.result)));
-    }
-    catch {
-        // The report rejects a result that is not JSON.
-        return outcome;
-    }
+    return outcome.result === undefined ? outcome : outcome.withResult((0, json_js_1.parseJson)((0, json_js_1.writeJson)(outcome.result)));
 }
 /** @internal */
 function isRetry(outcome) {

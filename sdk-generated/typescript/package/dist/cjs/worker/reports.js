@@ -51,7 +51,8 @@ class Reports {
             }
             // The outcome itself was refused, for example a summary that is too long. Silence would leave the job to its lease.
             const why = (0, outcome_js_1.clipped)(`the outcome was refused: ${messageOf(refused)}`);
-            const instead = outcome.failure().terminal ? outcome_js_1.Outcome.dead('outcome_refused', why) : outcome_js_1.Outcome.retry('outcome_refused', why);
+            // After a completion the work is done, and a retry would repeat it.
+            const instead = completion !== undefined || outcome.failure().terminal ? outcome_js_1.Outcome.dead('outcome_refused', why) : outcome_js_1.Outcome.retry('outcome_refused', why);
             return { ...(await this.#fail(claim, { ...instead.failure(), claimNext })), instead };
         }
     }

@@ -9,7 +9,7 @@ export type HandlerReturn<Returned> = unknown extends Returned ? unknown : Retur
 /**
  * Handles a job of one type, and may be async. Return an `Outcome`, or any other value to pass the job: an object becomes the result, and
  * another value the result `{ value }`. Throw {@link JobFailed} for a failed outcome. Any other error is retried. A returned error
- * counts as thrown.
+ * counts as thrown. A result that cannot be stored makes the job dead, with the reason `invalid_result`.
  */
 export type TypedHandler<Payload, Returned = unknown> = (payload: Payload, job: ClaimedJob) => HandlerReturn<Returned>;
 /** Wraps the handlers of a router. `next` runs the inner middleware, decodes the payload and calls the handler. */

@@ -2,7 +2,7 @@
 
 "use strict";
 Object.defineProperty(exports, "__esModule", { value: true });
-exports.Router = exports.STRICT_JOBS = exports.JobFailed = void 0;
+exports.Router = exports.LENIENT_JOBS = exports.JobFailed = void 0;
 const decode_js_1 = require("../decode.js");
 const typed_result_js_1 = require("../typed-result.js");
 const warnings_js_1 = require("../warnings.js");
@@ -24,8 +24,8 @@ class JobFailed extends Error {
     }
 }
 exports.JobFailed = JobFailed;
-/** @internal The jobs that a router has passed to the handler of a strict job type. */
-exports.STRICT_JOBS = new WeakSet();
+/** @internal The jobs that a router has passed to the handler of a job type with `strict: false`. */
+exports.LENIENT_JOBS = new WeakSet();
 /** Routes jobs to typed handlers by queue and type. Pass it to a `Worker` as `router`; the worker ignores later changes. */
 class Router {
     #routes = new Map();
@@ -102,8 +102,8 @@ function catchingFailed(handler) {
     };
 }
 async function decodeAndHandle(job, type, handler) {
-    if (type.strict) {
-        exports.STRICT_JOBS.add(job);
+    if (type.strict === false) {
+        exports.LENIENT_JOBS.add(job);
     }
     // The handler gets a copy, so it cannot change the payload digest of the job's statement.
     const decoded = await (0, decode_js_1.decode)(type.schema, job.payload);
@@ -112,9 +112,9 @@ async function decodeAndHandle(job, type, handler) {
     }
     const returned = await handler(decoded.value, job);
     const outcome = (0, outcome_js_1.isOutcome)(returned) ? returned : passedWith(returned);
-    const problem = type.result !== undefined && outcome.verdict === 'passed' ? await (0, typed_result_js_1.resultProblem)(type.result, outcome.result) : undefined;
+    const problem = type.result !== undefined && outcome.verdict === 'passed' ? await (0, typed_result_js_1.resultProblem)(type.result, outcome.result).catch(String) : undefined;
     if (problem !== undefined) {
-        throw new TypeError(`the result for queue ${type.queue} would not arrive as sent: ${problem}`);
+        throw new outcome_js_1.UnstorableResult(`the result for queue ${type.queue} would not arrive as sent: ${problem}`);
     }
     return outcome;
 }

@@ -3,23 +3,16 @@
 "use strict";
 Object.defineProperty(exports, "__esModule", { value: true });
 exports.ServerSteps = void 0;
-exports.lostClaim = lostClaim;
 const node_events_1 = require("node:events");
 const errors_js_1 = require("../errors.js");
 const pause_js_1 = require("../pause.js");
 const steps_js_1 = require("./steps.js");
 const FIRST_PAUSE_MS = 100;
 const PAUSE_MS_MAX = 2_000;
-/** @internal The error of a step whose claim is already known to be lost. */
-function lostClaim(why) {
-    return new errors_js_1.LostClaim({ status: 0, code: 'not_found', detail: `the claim is lost: ${why}`, fieldErrors: [] });
-}
 /** @internal Stores the steps of a claimed job on the server. Retries transient failures for as long as the claim lasts. */
 class ServerSteps {
     #client;
     #claim;
-    /** Resolves when the requests that may release the claim have ended. They are sent one at a time. */
-    #releasing = Promise.resolve();
     constructor(client, claim) {
         this.#client = client;
         this.#claim = claim;
@@ -33,9 +26,15 @@ class ServerSteps {
         return (await this.#fenced(this.#save({ name, value }))).step;
     }
     async children(name, jobs) {
-        const saving = this.#releasing.then(() => this.#saveAndWait(name, jobs));
-        this.#releasing = saving.catch(() => { });
-        await this.#fenced(saving);
+        try {
+            await this.#fenced(this.#saveAndWait(name, jobs));
+        }
+        catch (error) {
+            if (error instanceof errors_js_1.AgwpError && error.fieldErrors.some(({ field }) => field === 'wait')) {
+                return undefined;
+            }
+            throw error;
+        }
         const children = [];
         let pageToken;
         do {
@@ -44,6 +43,9 @@ class ServerSteps {
             pageToken = page.nextPageToken;
         } while (pageToken);
         return children;
+    }
+    onLost(listener) {
+        this.#claim.onEnd = listener;
     }
     #find(name, pageToken) {
         const { job, label: worker, fencingToken } = this.#claim;
@@ -80,8 +82,6 @@ class ServerSteps {
             if (!(error instanceof errors_js_1.LostClaim)) {
                 throw error;
             }
-            // A concurrent call of children may be the cause, so its response decides.
-            await this.#releasing;
             this.#claim.lose(error.message, error.reason);
             throw this.#claim.isReleased ? new steps_js_1.WaitingForChildren() : error;
         }
@@ -109,7 +109,7 @@ class ServerSteps {
     }
     #requireHeld() {
         if (!this.#claim.isHeld) {
-            throw this.#claim.isReleased ? new steps_js_1.WaitingForChildren() : lostClaim(this.#claim.whyLost || 'its handler has returned');
+            throw this.#claim.isReleased ? new steps_js_1.WaitingForChildren() : (0, steps_js_1.lostClaim)(this.#claim.whyLost || 'its handler has returned');
         }
     }
 }

@@ -7,3 +7,12 @@ export declare class WaitingForChildren extends Error {
     readonly outcome: Outcome;
     constructor();
 }
+/**
+ * A step cannot be saved or replayed, so the job becomes dead without a retry. Catching this error does not change that: later calls of `step` and
+ * `children` throw it again, and the handler's outcome is ignored.
+ */
+export declare class InvalidStepError extends TypeError {
+    /** The reason in the job's `lastError`. */
+    readonly reason: 'invalid_step' | 'children_mismatch';
+    constructor(message: string, reason?: 'invalid_step' | 'children_mismatch');
+}

@@ -2,12 +2,19 @@
 
 "use strict";
 Object.defineProperty(exports, "__esModule", { value: true });
-exports.Steps = exports.WaitingForChildren = void 0;
+exports.Steps = exports.InvalidStepError = exports.WaitingForChildren = void 0;
+exports.lostClaim = lostClaim;
 const decode_js_1 = require("../decode.js");
+const errors_js_1 = require("../errors.js");
 const round_trip_js_1 = require("../round-trip.js");
+const server_limits_js_1 = require("../server-limits.js");
+const match_children_js_1 = require("./match-children.js");
 const outcome_js_1 = require("./outcome.js");
+const step_gate_js_1 = require("./step-gate.js");
 const NAME = /^[A-Za-z0-9._:/@-]{1,128}$/;
 const CHILDREN_MAX = 1_000;
+const VALUE_BYTES_MAX = 64 * 1024;
+const REJECTED_CONTENT_STATUSES = [400, 413];
 /** Unwinds a handler whose claim `job.children` has released. It is not a failure: let it propagate. The worker reports nothing in any case. */
 class WaitingForChildren extends Error {
     /** The outcome that a router's middleware receives in place of this error. */
@@ -18,27 +25,43 @@ class WaitingForChildren extends Error {
     }
 }
 exports.WaitingForChildren = WaitingForChildren;
-/** @internal The steps of one attempt: unique names, and the encoding of their values. */
+/**
+ * A step cannot be saved or replayed, so the job becomes dead without a retry. Catching this error does not change that: later calls of `step` and
+ * `children` throw it again, and the handler's outcome is ignored.
+ */
+class InvalidStepError extends TypeError {
+    /** The reason in the job's `lastError`. */
+    reason;
+    constructor(message, reason = 'invalid_step') {
+        super(message);
+        this.name = 'InvalidStepError';
+        this.reason = reason;
+    }
+}
+exports.InvalidStepError = InvalidStepError;
+/** @internal The error of a step whose claim is already known to be lost. */
+function lostClaim(why) {
+    return new errors_js_1.LostClaim({ status: 0, code: 'not_found', detail: `the claim is lost: ${why}`, fieldErrors: [] });
+}
+/** @internal The steps of one attempt: unique names, the encoding of their values, and the errors that make the job dead. */
 class Steps {
     #store;
     #names = new Set();
+    #gate = new step_gate_js_1.StepGate((isAfterHandler) => this.#admit(isAfterHandler));
+    #invalid;
     constructor(store) {
         this.#store = store;
+        store.onLost(() => this.#gate.lose());
     }
     step(name, run, schema) {
-        return this.#using(name, async () => {
+        return this.#using(name, () => {
             if (typeof run !== 'function') {
                 throw new TypeError(`step ${name} requires a function`);
             }
-            const step = (await this.#store.find(name)) ?? (await this.#save(name, await run(), schema));
-            if (step.wait) {
-                throw new TypeError(`an earlier attempt used the step name ${name} for children`);
+            if (schema !== undefined && typeof schema?.['~standard']?.validate !== 'function') {
+                throw new TypeError(`the schema of step ${name} must implement Standard Schema`);
             }
-            const decoded = await (0, decode_js_1.decode)(schema, step.value?.value);
-            if (decoded.issues) {
-                throw new TypeError(`the saved step ${name} does not match its schema: ${(0, decode_js_1.describeIssues)('value', decoded.issues)}`);
-            }
-            return decoded.value;
+            return this.#gate.step(() => this.#replayOrRun(name, run, schema));
         });
     }
     children(name, jobs) {
@@ -46,18 +69,67 @@ class Steps {
             if (!Array.isArray(jobs) || jobs.length > CHILDREN_MAX) {
                 throw new TypeError(`the children of step ${name} must be an array of 0..${CHILDREN_MAX} requests`);
             }
-            return this.#store.children(name, [...jobs]);
+            const requests = [...jobs];
+            return this.#gate.release(() => this.#collect(name, requests));
         });
     }
-    #save(name, value, schema) {
-        const problem = (0, round_trip_js_1.strictProblem)('value', schema, value);
-        if (problem !== undefined) {
-            throw new TypeError(`step ${name} cannot be saved, because its value would not arrive as sent: ${problem}`);
+    /** Waits for the steps that the handler has left running. Resolves with the error that makes the job dead, if there is one. */
+    async finish() {
+        await this.#gate.drain();
+        return this.#invalid;
+    }
+    async #replayOrRun(name, run, schema) {
+        const step = (await this.#store.find(name)) ?? (await this.#save(name, await run(), schema));
+        if (step.wait) {
+            throw this.#invalidate(`an earlier attempt used the step name ${name} for children`);
         }
-        return this.#store.save(name, { value });
+        const decoded = await (0, decode_js_1.decode)(schema, step.value?.value);
+        if (decoded.issues) {
+            throw this.#invalidate(`the saved step ${name} does not match its schema: ${(0, decode_js_1.describeIssues)('value', decoded.issues)}`);
+        }
+        return decoded.value;
+    }
+    async #save(name, value, schema) {
+        const change = (0, round_trip_js_1.strictProblem)('value', schema, value);
+        if (change !== undefined) {
+            throw this.#invalidate(`step ${name} cannot be saved, because its value would not arrive as sent: ${change}`);
+        }
+        const violation = (0, server_limits_js_1.jsonViolation)('step', { value }, VALUE_BYTES_MAX);
+        if (violation !== undefined) {
+            throw this.#invalidate(`step ${name} cannot be saved: ${violation}`);
+        }
+        try {
+            return await this.#store.save(name, { value });
+        }
+        catch (error) {
+            const isRejected = error instanceof errors_js_1.AgwpError && REJECTED_CONTENT_STATUSES.includes(error.status) && !(0, errors_js_1.mayPass)(error);
+            throw isRejected ? this.#invalidate(`step ${name} cannot be saved: ${error.message}`) : error;
+        }
+    }
+    async #collect(name, requests) {
+        const stored = await this.#store.children(name, requests);
+        if (stored === undefined) {
+            throw this.#invalidate(`an earlier attempt used the step name ${name} for a value`);
+        }
+        const matched = (0, match_children_js_1.matchChildren)(requests, stored);
+        if (typeof matched === 'string') {
+            const message = `the children of step ${name} differ from the stored ones: ${matched}; compute values that vary in a step`;
+            throw this.#invalidate(message, 'children_mismatch');
+        }
+        return matched;
+    }
+    #invalidate(message, reason) {
+        this.#invalid ??= new InvalidStepError(message, reason);
+        return this.#invalid;
+    }
+    #admit(isAfterHandler) {
+        if (this.#invalid !== undefined || isAfterHandler) {
+            throw this.#invalid ?? lostClaim('its handler has returned');
+        }
     }
     /** Reserves the name for the rest of the attempt, unless `call` fails. */
     async #using(name, call) {
+        this.#admit(false);
         if (typeof name !== 'string' || !NAME.test(name)) {
             throw new TypeError(`a step name must be 1..128 characters of A-Z a-z 0-9 . _ : / @ -, got ${name}`);
         }

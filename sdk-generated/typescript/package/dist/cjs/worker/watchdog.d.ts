@@ -2,12 +2,18 @@
 
 import type { Claim } from './claim.js';
 import type { Outcome } from './outcome.js';
-/** Warns of or abandons the handlers that keep running after their claim is lost. */
+/** Tracks the running handlers. Warns of or abandons those that keep running after their claim is lost. */
 export declare class Watchdog {
     #private;
     constructor(maxAbandonedHandlers: number);
     /** Resolves with the handler's outcome, or with undefined when the handler is abandoned. `handle` must not reject. */
     watch(claim: Claim, handle: () => Promise<Outcome>): Promise<Outcome | undefined>;
-    /** Stops the checks. Until then they keep the process alive, as a worker whose slots are all occupied has nothing else that does. */
-    close(): void;
+    /** The IDs of the jobs whose handlers are running and not abandoned. */
+    get runningIds(): string[];
+    /** The error with which the worker ends if it has ever abandoned a handler. */
+    get failure(): Error | undefined;
+    /** Resolves when every handler has returned or is abandoned. For one caller. */
+    idle(): Promise<void>;
+    /** Abandons every running handler, and leaves its lease to expire. */
+    abandonAll(why: string): void;
 }

@@ -5,12 +5,15 @@ Object.defineProperty(exports, "__esModule", { value: true });
 exports.Watchdog = void 0;
 const warnings_js_1 = require("../warnings.js");
 const CHECK_INTERVAL_MS = 5_000;
-/** Warns of or abandons the handlers that keep running after their claim is lost. */
+/** Tracks the running handlers. Warns of or abandons those that keep running after their claim is lost. */
 class Watchdog {
     #abandonable;
-    #timers = new Set();
     #warnOccupiesSlot = (0, warnings_js_1.throttledWarning)();
-    #warnAbandoned = (0, warnings_js_1.throttledWarning)();
+    /** The claims whose handlers are running and not abandoned, each with the function that abandons its handler. */
+    #watched = new Map();
+    #onIdle;
+    #firstAbandonedId;
+    #abandonedCount = 0;
     constructor(maxAbandonedHandlers) {
         this.#abandonable = maxAbandonedHandlers;
     }
@@ -19,39 +22,66 @@ class Watchdog {
         return new Promise((resolve) => {
             let timer;
             let isAbandoned = false;
-            const check = () => {
-                const stillRunning = `job ${claim.job.jobId}: the handler is still running after its cancellation (${claim.whyLost})`;
-                if (this.#abandonable === 0) {
-                    this.#warnOccupiesSlot(`${stillRunning} and occupies a slot; set or raise maxAbandonedHandlers to free it`);
-                    return;
+            const stillRunning = () => `job ${claim.job.jobId}: the handler is still running after its cancellation (${claim.whyLost})`;
+            const unwatch = (outcome) => {
+                claim.onLost = undefined;
+                clearInterval(timer);
+                this.#watched.delete(claim);
+                resolve(outcome);
+                if (this.#watched.size === 0) {
+                    this.#onIdle?.();
                 }
-                this.#stop(timer);
+            };
+            const abandon = () => {
                 isAbandoned = true;
                 this.#abandonable--;
-                this.#warnAbandoned(`${stillRunning}, so it was abandoned and its slot is free`);
-                resolve(undefined);
+                this.#abandonedCount++;
+                this.#firstAbandonedId ??= claim.job.jobId;
+                (0, warnings_js_1.logError)(`${stillRunning()}, so it was abandoned and its slot is free`);
+                unwatch(undefined);
             };
+            const check = () => {
+                if (this.#abandonable > 0) {
+                    abandon();
+                }
+                else {
+                    this.#warnOccupiesSlot(`${stillRunning()} and occupies a slot; set or raise maxAbandonedHandlers to free it`);
+                }
+            };
+            this.#watched.set(claim, abandon);
             claim.onLost = () => {
+                // The timer keeps the process alive, as a worker whose slots are all occupied has nothing else that does.
                 timer = setInterval(check, CHECK_INTERVAL_MS);
-                this.#timers.add(timer);
             };
             void handle().then((outcome) => {
-                claim.onLost = undefined;
-                this.#stop(timer);
                 this.#abandonable += isAbandoned ? 1 : 0;
-                resolve(outcome);
+                unwatch(outcome);
             });
         });
     }
-    /** Stops the checks. Until then they keep the process alive, as a worker whose slots are all occupied has nothing else that does. */
-    close() {
-        for (const timer of this.#timers) {
-            this.#stop(timer);
+    /** The IDs of the jobs whose handlers are running and not abandoned. */
+    get runningIds() {
+        return Array.from(this.#watched.keys(), (claim) => claim.job.jobId);
+    }
+    /** The error with which the worker ends if it has ever abandoned a handler. */
+    get failure() {
+        const more = this.#abandonedCount > 1 ? `, and ${this.#abandonedCount - 1} more` : '';
+        return this.#firstAbandonedId === undefined ? undefined : new Error(`the worker abandoned the handler of job ${this.#firstAbandonedId}${more}`);
+    }
+    /** Resolves when every handler has returned or is abandoned. For one caller. */
+    async idle() {
+        if (this.#watched.size > 0) {
+            await new Promise((resolve) => {
+                this.#onIdle = resolve;
+            });
         }
     }
-    #stop(timer) {
-        clearInterval(timer);
-        this.#timers.delete(timer);
+    /** Abandons every running handler, and leaves its lease to expire. */
+    abandonAll(why) {
+        for (const [claim, abandon] of this.#watched) {
+            claim.lose(why);
+            abandon();
+        }
     }
 }
 exports.Watchdog = Watchdog;

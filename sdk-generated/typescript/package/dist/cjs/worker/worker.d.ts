@@ -5,7 +5,7 @@ import { AgwpError } from '../errors.js';
 import type { PayloadSchema } from '../job-type.js';
 import type { EnqueueJobRequest } from '../models/EnqueueJobRequest.js';
 import type { Job } from '../models/Job.js';
-import { Outcome } from './outcome.js';
+import type { Outcome } from './outcome.js';
 import { Router } from './router.js';
 /**
  * Works on a job and says how it ended; what it throws ends the attempt as `fail` with the reason `handler_failed`.
@@ -72,7 +72,7 @@ export interface WorkerOptions {
     logStackTraces?: boolean;
     /**
      * How many handlers may keep running without a slot. A handler is abandoned if it is still running 5 seconds after its job timed out or its
-     * claim was lost, and `close()` does not wait for it. 0..1000. Defaults to 0.
+     * claim was lost, and `close()` does not wait for it. `run()` then rejects when the worker has closed. 0..1000. Defaults to 0.
      */
     maxAbandonedHandlers?: number;
 }
@@ -132,20 +132,26 @@ export declare class ClaimedJob {
      *
      * @param name unique within the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`
      * @param run returns plain JSON of up to 64 KiB, or undefined; may be async
-     * @throws TypeError if the name is invalid or was already used in this attempt, or the value would not be restored as it was returned
+     * @throws InvalidStepError if the value cannot be stored, or would not be restored as it was returned. The job becomes dead
+     * @throws TypeError if the name is invalid or was already used in this attempt
      * @throws LostClaim if the claim is lost
-     * @throws AgwpError if the server rejects the step
+     * @throws AgwpError if the server rejects the request for another reason
      */
     step<T>(name: string, run: () => T | PromiseLike<T>): Promise<T>;
-    /** A step whose value the schema validates and decodes, as for a strict job type. The value can then contain a `Date`, for example. */
+    /**
+     * A step whose value the schema validates and decodes, like a payload. The value can then contain a `Date`, for example. A saved value that
+     * the schema rejects causes an `InvalidStepError`.
+     */
     step<Input, Output>(name: string, run: () => Input | PromiseLike<Input>, schema: PayloadSchema<Input, Output>): Promise<Output>;
     /**
      * Enqueues the jobs once, and resolves with them in request order when all have finished, with any outcome.
      *
      * While a child is unfinished, the call releases the claim without using an attempt, and rejects with `WaitingForChildren`. The handler
-     * later runs again from its start, so put earlier work in a `step`. The name and the other errors are as for `step`.
+     * later runs again from its start, so put earlier work in a `step`. The call first waits for steps that are running concurrently.
+     * The name and the other errors are as for `step`.
      *
      * @param jobs 0 to 1000 requests, for example from a job type's `request`, without `requestId`, `uniqueKey` or `sequenceKey`
+     * @throws InvalidStepError if an earlier attempt enqueued other jobs under this name; their order may differ. The job becomes dead
      */
     children(name: string, jobs: readonly EnqueueJobRequest[]): Promise<Job[]>;
 }
@@ -166,21 +172,22 @@ export declare class Worker {
      */
     constructor(client: AgwpClient, options: WorkerOptions);
     /**
-     * Claims and works until `close()`; resolves when the last handler is done. A worker runs once.
+     * Claims and works until `close()`; resolves when the last handler is done. A worker runs once. It also logs the error that stops it.
      *
      * @throws UnfencedServer see `requireFencing`
      * @throws AgwpError when the server refuses the claim for good, for example an argument out of its range
+     * @throws Error after the shutdown, if the worker has abandoned a handler
      */
     run(): Promise<void>;
     /**
-     * Runs the worker until SIGTERM, SIGINT or `close()`, and resolves when it has shut down gracefully. Further signals are ignored until then.
-     * Rejects with a fatal error as `run()` does.
+     * Runs the worker until SIGTERM, SIGINT or `close()`, and resolves when it has shut down gracefully. Rejects with a fatal error as `run()` does.
+     * Further signals are ignored until the worker logs that it is waiting for cancelled handlers. A signal then abandons those handlers.
      */
     runUntilSignal(): Promise<void>;
     /**
      * Claims no more; waits for running handlers for the grace time, then aborts their signals and hands their claims back. Resolves when
-     * that is done. A handler that ignores its signal is waited for 30 seconds more; then `job.isLost` is true, and its lease is left to run out.
-     * An outcome that still has no answer then is told to the listener as `unknown`.
+     * that is done. The worker waits without a limit for a handler that ignores its signal, and renews its lease. An outcome that
+     * is unacknowledged 30 seconds after the last handler has returned reaches the listener as `unknown`.
      * A handler may call it but not await it, which would be to wait for itself.
      */
     close(): Promise<void>;

@@ -3,8 +3,6 @@
 "use strict";
 Object.defineProperty(exports, "__esModule", { value: true });
 exports.Worker = exports.ClaimedJob = void 0;
-exports.outcomeOf = outcomeOf;
-const node_async_hooks_1 = require("node:async_hooks");
 const node_buffer_1 = require("node:buffer");
 const node_crypto_1 = require("node:crypto");
 const node_events_1 = require("node:events");
@@ -15,6 +13,7 @@ const client_js_1 = require("../client.js");
 const errors_js_1 = require("../errors.js");
 const pause_js_1 = require("../pause.js");
 const warnings_js_1 = require("../warnings.js");
+const attempt_js_1 = require("./attempt.js");
 const claim_js_1 = require("./claim.js");
 const heartbeats_js_1 = require("./heartbeats.js");
 const outcome_js_1 = require("./outcome.js");
@@ -39,6 +38,8 @@ const GRACE_SECONDS_MAX = 86_400;
 const QUEUES_MAX = 32;
 const JOBS_PER_CLAIM_MAX = 1_000;
 const UNAVAILABLE_PAUSE_MS_MAX = 5_000;
+/** A shutdown logs that it is waiting if a cancelled handler takes longer than this to return. */
+const QUIET_WAIT_MS = 500;
 const RELEASE_WITHIN_MS = 30_000;
 /** For reports that are broken off to tell the listener so. */
 const TELL_WITHIN_MS = 1_000;
@@ -136,12 +137,18 @@ class ClaimedJob {
      * Enqueues the jobs once, and resolves with them in request order when all have finished, with any outcome.
      *
      * While a child is unfinished, the call releases the claim without using an attempt, and rejects with `WaitingForChildren`. The handler
-     * later runs again from its start, so put earlier work in a `step`. The name and the other errors are as for `step`.
+     * later runs again from its start, so put earlier work in a `step`. The call first waits for steps that are running concurrently.
+     * The name and the other errors are as for `step`.
      *
      * @param jobs 0 to 1000 requests, for example from a job type's `request`, without `requestId`, `uniqueKey` or `sequenceKey`
+     * @throws InvalidStepError if an earlier attempt enqueued other jobs under this name; their order may differ. The job becomes dead
      */
     children(name, jobs) {
         return this.#steps.children(name, jobs);
+    }
+    /** @internal Returns no promise if the handler has used no step. */
+    finishSteps() {
+        return this.#stepsIfUsed?.finish();
     }
     get #steps() {
         this.#stepsIfUsed ??= new steps_js_1.Steps(this.#newStore());
@@ -175,6 +182,7 @@ class Worker {
     #listener;
     #logStackTraces;
     #watchdog;
+    #mask = (text) => this.#client.connection.bearer.mask(text);
     #warnUnreachable = (0, warnings_js_1.unreachableWarning)();
     #heartbeats;
     #reports;
@@ -187,6 +195,7 @@ class Worker {
     #claiming;
     #closed;
     #draining = false;
+    #isWaitingForHandlers = false;
     #wake = () => { };
     constructor(client, options) {
         const given = withoutRouter((0, check_js_1.checked)(OPTIONS, options));
@@ -237,10 +246,11 @@ class Worker {
         (0, node_events_1.setMaxListeners)(0, this.#ended.signal, this.#closing.signal);
     }
     /**
-     * Claims and works until `close()`; resolves when the last handler is done. A worker runs once.
+     * Claims and works until `close()`; resolves when the last handler is done. A worker runs once. It also logs the error that stops it.
      *
      * @throws UnfencedServer see `requireFencing`
      * @throws AgwpError when the server refuses the claim for good, for example an argument out of its range
+     * @throws Error after the shutdown, if the worker has abandoned a handler
      */
     async run() {
         if (this.#claiming !== undefined) {
@@ -249,17 +259,25 @@ class Worker {
         this.#claiming = this.#claimWhileOpen();
         try {
             await this.#claiming;
-        }
-        finally {
             await this.close();
+            if (this.#watchdog.failure !== undefined) {
+                throw this.#watchdog.failure;
+            }
+        }
+        catch (error) {
+            const status = error instanceof errors_js_1.AgwpError ? ` (${error.code}, HTTP ${error.status})` : '';
+            (0, warnings_js_1.logError)(this.#mask(`worker ${this.#label} stopped: ${(0, stack_trace_js_1.wordsOf)(error)}${status}`));
+            // A warning is emitted asynchronously, and the caller may exit.
+            await Promise.all([this.close(), (0, promises_1.setImmediate)()]);
+            throw error;
         }
     }
     /**
-     * Runs the worker until SIGTERM, SIGINT or `close()`, and resolves when it has shut down gracefully. Further signals are ignored until then.
-     * Rejects with a fatal error as `run()` does.
+     * Runs the worker until SIGTERM, SIGINT or `close()`, and resolves when it has shut down gracefully. Rejects with a fatal error as `run()` does.
+     * Further signals are ignored until the worker logs that it is waiting for cancelled handlers. A signal then abandons those handlers.
      */
     async runUntilSignal() {
-        const close = () => void this.close();
+        const close = () => (this.#isWaitingForHandlers ? this.#watchdog.abandonAll('the worker received another signal') : void this.close());
         process.on('SIGTERM', close).on('SIGINT', close);
         try {
             await this.run();
@@ -270,8 +288,8 @@ class Worker {
     }
     /**
      * Claims no more; waits for running handlers for the grace time, then aborts their signals and hands their claims back. Resolves when
-     * that is done. A handler that ignores its signal is waited for 30 seconds more; then `job.isLost` is true, and its lease is left to run out.
-     * An outcome that still has no answer then is told to the listener as `unknown`.
+     * that is done. The worker waits without a limit for a handler that ignores its signal, and renews its lease. An outcome that
+     * is unacknowledged 30 seconds after the last handler has returned reaches the listener as `unknown`.
      * A handler may call it but not await it, which would be to wait for itself.
      */
     close() {
@@ -290,16 +308,24 @@ class Worker {
             for (const claim of this.#works.keys()) {
                 claim.cancel('the worker closes');
             }
+            await this.#waitForHandlers();
             await (0, pause_js_1.settlesWithin)(RELEASE_WITHIN_MS, done);
         }
         this.#ended.abort();
         for (const claim of this.#works.keys()) {
-            claim.lose('its handler did not stop when the worker closed');
+            claim.lose('the worker closed');
             claim.end();
         }
-        this.#watchdog.close();
         this.#heartbeats.standIn.close();
         await (0, pause_js_1.settlesWithin)(TELL_WITHIN_MS, done);
+    }
+    async #waitForHandlers() {
+        const idle = this.#watchdog.idle();
+        if (!(await (0, pause_js_1.settlesWithin)(QUIET_WAIT_MS, idle))) {
+            this.#isWaitingForHandlers = true;
+            (0, warnings_js_1.warn)(`worker ${this.#label} is waiting for the cancelled handlers of these jobs to return: ${this.#watchdog.runningIds.join(', ')}`);
+            await idle;
+        }
     }
     async #claimWhileOpen() {
         while (!this.#closing.signal.aborted) {
@@ -468,14 +494,14 @@ class Worker {
         return answer.nextJob === undefined ? undefined : this.#held(answer.nextJob, this.#isLate(sentMs, 0));
     }
     #outcome(claim) {
-        return outcomeOf((job) => this.#handler(job), new ClaimedJob(claim, () => new server_steps_js_1.ServerSteps(this.#stepClient, claim)), (thrown) => {
+        return (0, attempt_js_1.outcomeOf)((job) => this.#handler(job), new ClaimedJob(claim, () => new server_steps_js_1.ServerSteps(this.#stepClient, claim)), (thrown) => {
             if (!claim.signal.aborted) {
                 this.#handlerFailed(claim, thrown);
             }
-        });
+        }, this.#mask);
     }
     #handlerFailed(claim, thrown) {
-        const trace = (0, stack_trace_js_1.stackTraceOf)(thrown);
+        const trace = this.#mask((0, stack_trace_js_1.stackTraceOf)(thrown));
         if (this.#logStackTraces) {
             claim.writeLog(node_buffer_1.Buffer.from(`\nThe handler failed:\n${trace}\n`));
         }
@@ -516,7 +542,7 @@ class Worker {
     }
     /** A listener may be `async`, whatever its type says. */
     #hear(tell) {
-        const warnOf = (thrown) => (0, warnings_js_1.warn)(`a listener of the worker ${this.#label} threw: ${(0, stack_trace_js_1.wordsOf)(thrown)}`);
+        const warnOf = (thrown) => (0, warnings_js_1.warn)(this.#mask(`a listener of the worker ${this.#label} threw: ${(0, stack_trace_js_1.wordsOf)(thrown)}`));
         try {
             const returned = tell();
             if (typeof returned === 'object') {
@@ -529,19 +555,6 @@ class Worker {
     }
 }
 exports.Worker = Worker;
-/** @internal Runs a handler, and returns the outcome to report. */
-async function outcomeOf(handler, job, onError) {
-    try {
-        // The next job follows from this one, and is not to find what this has put into an AsyncLocalStorage.
-        const outcome = await new node_async_hooks_1.AsyncResource('agwp-job').runInAsyncScope(() => handler(job));
-        return (0, outcome_js_1.isOutcome)(outcome) ? outcome : outcome_js_1.Outcome.retry('no_outcome', `the handler returned no Outcome (${typeof outcome})`);
-    }
-    catch (thrown) {
-        // The worker's boundary: whatever a handler throws ends its attempt, never the worker, and never in silence.
-        onError(thrown);
-        return outcome_js_1.Outcome.retry('handler_failed', (0, outcome_js_1.clipped)((0, stack_trace_js_1.wordsOf)(thrown)));
-    }
-}
 function withoutRouter({ router, ...options }) {
     if (router === undefined) {
         return options;
