@@ -30,6 +30,7 @@ if TYPE_CHECKING:
     from agwp._generated.messages import *
     from agwp._job_type import JobOptions as JobOptions, JobType as JobType, JobTypeWithResult as JobTypeWithResult
     from agwp._outcome import Outcome as Outcome
+    from agwp._portable import Bytes as Bytes, Duration as Duration
     from agwp._results import JobResult as JobResult, JobResults as JobResults
     from agwp._router import (
         AsyncHandler as AsyncHandler,
@@ -69,8 +70,10 @@ _HOMES = {
     "AsyncPages": "_async_pages",
     "AsyncRouter": "_router",
     "AsyncWorker": "_worker.asynchronous",
+    "Bytes": "_portable",
     "ClaimedJob": "_worker.claim",
     "Client": "_client",
+    "Duration": "_portable",
     "FencingGuard": "_fencing_guard",
     "FieldError": "_errors",
     "FileLease": "_file_lease",

@@ -2,20 +2,34 @@
 
 from __future__ import annotations
 
+import contextlib
 import dataclasses
 import json
 import logging
-from typing import Generic, TypeVar, cast
+from functools import lru_cache
+from typing import Any, Generic, TypeVar, cast
 
 from pydantic import AliasChoices, BaseModel, TypeAdapter, ValidationError
+from pydantic_core import ErrorDetails, PydanticSerializationError
 
 from agwp._difference import difference
 from agwp._exact_json import Literals, quote_decimals
+from agwp._json_kinds import JsonKinds
+from agwp._masking import mask_secrets
+from agwp._typed_json import sort_sets, unset_nones
 
 T = TypeVar("T")
 
 _log = logging.getLogger("agwp")
 _MASKED_SECRET = '"**********"'
+# The errors whose messages can quote the value.
+_MESSAGES = {
+    "assertion_error": "A validator rejected the value",
+    "value_error": "A validator rejected the value",
+    "union_tag_invalid": "Input should have one of the tags {expected_tags} in {discriminator}",
+    "uuid_parsing": "Input should be a valid UUID",
+    "zoneinfo_str": "Input should be a valid time zone",
+}
 
 
 class Codec(Generic[T]):
@@ -23,15 +37,29 @@ class Codec(Generic[T]):
 
     def __init__(self, value_type: type[T], field: str, queue: str, strict: bool) -> None:
         self.strict = strict
-        self._adapter = TypeAdapter(value_type)
+        self._adapter: TypeAdapter[T]
+        self._adapter, self._kinds = _analyze(value_type)
         self._field = field
         self._queue = queue
         self._warned = False
 
+    def check_unambiguous(self, strict: bool) -> None:
+        """Raises ``ValueError`` in strict mode, and otherwise warns, if other languages would misread the type."""
+        if self._kinds.has_plain_bytes:
+            problem = f"the {self._field} type for queue {self._queue} has plain bytes, which other SDKs read and write as base64: use agwp.Bytes"
+            if strict:
+                raise ValueError(problem)
+            _log.warning("%s; a strict job type would reject it", problem)
+
     def encode(self, value: T) -> object:
         """Returns the value as JSON. If that decodes to another value, raises ``ValueError`` in strict mode, and otherwise warns once."""
-        encoded = self._dump(value)
-        decoded = self.decode(encoded, {})
+        try:
+            encoded = self._dump(value)
+            decoded = self.decode(encoded, {})
+        except ValidationError as invalid:
+            raise ValueError(f"the {self._field} for queue {self._queue} would not decode: {problems_of(invalid, self._field)}") from None
+        except (PydanticSerializationError, UnicodeError, RecursionError) as error:
+            raise ValueError(f"the {self._field} for queue {self._queue} cannot be encoded: {mask_secrets(str(error))}") from None
         # A field of type Any can change its Python type, as from UUID to str, and still have the same JSON. So does a secret, which pydantic masks.
         if decoded != value and (_unordered(self._dump(decoded)) != _unordered(encoded) or _MASKED_SECRET in json.dumps(encoded)):
             raise ValueError(f"a worker would decode another {self._field} for queue {self._queue}; check for secret types and one-way aliases")
@@ -43,10 +71,19 @@ class Codec(Generic[T]):
             _log.warning("%s; a strict job type would reject it", problem)
         return encoded
 
+    def encode_result(self, value: object) -> object:
+        """Returns the value as JSON if it has the declared type, and otherwise unchanged."""
+        try:
+            return self._adapter.dump_python(cast(T, value), mode="json", by_alias=True, exclude=unset_nones(value), warnings="error")
+        except (ValueError, TypeError, RecursionError):
+            return value
+
     def decode(self, encoded: object, literals: Literals) -> T:
         """Raises ``pydantic.ValidationError`` if the JSON does not match the type."""
+        text = json.dumps(encoded)
+        self._kinds.validator.validate_json(text)
         # Only in JSON mode does a strict model accept a string as a UUID, datetime or Decimal.
-        value = self._adapter.validate_json(json.dumps(encoded))
+        value = self._adapter.validate_json(text)
         if not _has_float(encoded):
             return value
         # pydantic reads a JSON number through a float even for a Decimal field, but it reads a string exactly.
@@ -66,7 +103,7 @@ class Codec(Generic[T]):
         try:
             return difference(sent, received, self._field)
         except (ValueError, TypeError, RecursionError) as error:
-            return f"it cannot be compared ({error})"
+            return f"it cannot be compared ({type(error).__name__})"
 
     def _quote_decimals(self, encoded: object, value: T, literals: Literals) -> object:
         # A dump knows every kind of container and alias, but lacks a field that is excluded or has its own serializer.
@@ -74,12 +111,38 @@ class Codec(Generic[T]):
         return quote_decimals(quoted, _attributes(value), literals)
 
     def _dump(self, value: T) -> object:
-        return self._adapter.dump_python(value, mode="json", by_alias=True, round_trip=True, warnings="error")
+        options: dict[str, Any] = {"by_alias": True, "round_trip": True, "exclude": unset_nones(value)}
+        encoded = self._adapter.dump_python(value, mode="json", warnings="error", **options)
+        if self._kinds.has_sets:
+            # A set of models has no Python dump.
+            with contextlib.suppress(TypeError):
+                return sort_sets(encoded, self._adapter.dump_python(value, warnings=False, **options))
+        return encoded
+
+
+def _analyze(value_type: Any) -> tuple[TypeAdapter[Any], JsonKinds]:
+    """Cached, because each call of ``step`` passes its type."""
+    try:
+        hash(value_type)
+    except TypeError:
+        return _cached_analysis.__wrapped__(value_type)
+    return _cached_analysis(value_type)
+
+
+@lru_cache(maxsize=256)
+def _cached_analysis(value_type: Any) -> tuple[TypeAdapter[Any], JsonKinds]:
+    adapter: TypeAdapter[Any] = TypeAdapter(value_type)
+    adapter.rebuild()  # Completes a deferred schema, or raises for an undefined type.
+    return adapter, JsonKinds(adapter.core_schema)
 
 
 def problems_of(invalid: ValidationError, field: str) -> str:
     """Lists the errors without the invalid values, which may be secret."""
-    return "; ".join(f"{'.'.join(map(str, error['loc'])) or field}: {error['msg']}" for error in invalid.errors())
+    return "; ".join(f"{'.'.join(map(str, error['loc'])) or field}: {_message_of(error)}" for error in invalid.errors())
+
+
+def _message_of(error: ErrorDetails) -> str:
+    return _MESSAGES[error["type"]].format_map(error.get("ctx", {})) if error["type"] in _MESSAGES else error["msg"]
 
 
 def _attributes(value: object) -> object:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 import logging
 import uuid
@@ -16,12 +17,12 @@ from agwp._job_type import JobType, request_with
 from agwp._memory_steps import MemorySteps
 from agwp._outcome import Outcome
 from agwp._router import AsyncHandler, Handler
-from agwp._server_limits import violation
-from agwp._worker.claim import Claim, ClaimedJob, claim_of, store_of
+from agwp._server_limits import storable, violation
+from agwp._worker.claim import Claim, ClaimedJob, claim_of, steps_of
 from agwp._worker.heartbeats import Heartbeats
 from agwp._worker.log import LogUploader
 from agwp._worker.steps import WaitingForChildren
-from agwp._worker.threaded import as_outcome, is_async, outcome_of_error
+from agwp._worker.threaded import as_outcome, final_outcome, is_async, outcome_of_error
 
 P = TypeVar("P")
 
@@ -92,11 +93,11 @@ def claimed_job(
     return ClaimedJob(claim, MemorySteps(claim, steps or {}, children or {}))
 
 
-def run_handler(handler: Handler, job: ClaimedJob, *, strict: bool = False) -> HandlerRun:
+def run_handler(handler: Handler, job: ClaimedJob, *, strict: bool | None = None) -> HandlerRun:
     """Calls a :class:`agwp.Router`, with its middleware, or an untyped handler on a job from :func:`claimed_job`.
 
-    Logs a warning if the server would reject the payload or the outcome, for example for a result over 256 KiB or a string with U+0000. With
-    ``strict``, or if the handler's job type is strict, it raises ``AssertionError`` instead. Raises ``ValueError`` if the handler is ``async``.
+    Raises ``AssertionError`` if the server would reject the payload or the outcome, for example for a result over 256 KiB or a string with U+0000.
+    With ``strict=False``, the default for a job type that is not strict, it logs a warning instead. Raises ``ValueError`` for an ``async`` handler.
     """
     if is_async(handler):
         raise ValueError("the handler is async: use run_async_handler")
@@ -109,7 +110,7 @@ def run_handler(handler: Handler, job: ClaimedJob, *, strict: bool = False) -> H
     return _checked(run, job, strict)
 
 
-async def run_async_handler(handler: AsyncHandler, job: ClaimedJob, *, strict: bool = False) -> HandlerRun:
+async def run_async_handler(handler: AsyncHandler, job: ClaimedJob, *, strict: bool | None = None) -> HandlerRun:
     """:func:`run_handler` for an :class:`agwp.AsyncRouter` or an ``async`` handler."""
     try:
         run = HandlerRun(as_outcome(await handler(job)), _log_of(job))
@@ -117,20 +118,24 @@ async def run_async_handler(handler: AsyncHandler, job: ClaimedJob, *, strict: b
         run = HandlerRun(Outcome.postpone(0), _log_of(job))
     except Exception as error:  # noqa: BLE001 - A worker catches every error too.
         run = HandlerRun(outcome_of_error(error, claim_of(job)), _log_of(job), error)
+    if not steps_of(job).running.is_idle:
+        # The remaining steps need the event loop.
+        await asyncio.to_thread(steps_of(job).finish, run.outcome)
     return _checked(run, job, strict)
 
 
-def _checked(run: HandlerRun, job: ClaimedJob, strict: bool) -> HandlerRun:
+def _checked(run: HandlerRun, job: ClaimedJob, strict: bool | None) -> HandlerRun:
+    run = replace(run, outcome=final_outcome(job, run.outcome))
     if claim_of(job).is_released:
         # A worker ignores whatever the handler does after the release.
         run = HandlerRun(Outcome.postpone(0), run.log, waiting=True)
-    store = cast(MemorySteps, store_of(job))
+    store = cast(MemorySteps, steps_of(job).store)
     run = replace(run, steps=dict(store.values), children=dict(store.requests))
     if problem := violation(claim_of(job).job.payload, run.outcome):
-        if strict or claim_of(job).is_type_strict:
+        if claim_of(job).is_type_strict if strict is None else strict:
             raise AssertionError(problem)
         _log.warning("%s", problem)
-    return run
+    return replace(run, outcome=storable(run.outcome))
 
 
 def _log_of(job: ClaimedJob) -> str:

@@ -55,19 +55,20 @@ class JobType(Generic[P]):
         payload_type: a pydantic model, a dataclass, or another type that pydantic encodes as a JSON object.
         type_name: the ``type`` of its jobs, which lets job types share a queue. 1 to 256 characters of ``A-Z a-z 0-9 . _ : -``. Defaults to none.
         strict: whether to reject a payload that a handler would not receive as it was sent, such as a subclass or a model with an excluded
-            field. Defaults to False: the first such payload causes a warning. :func:`agwp.testing.run_handler` is strict for such a type too.
+            field, and a type with plain ``bytes``. Defaults to True. With False, each causes one warning instead.
         defaults: fields for every job of this type, such as ``max_attempts=3``.
 
-    Raises ``ValueError`` if the queue, the type name or a default is invalid.
+    Raises ``ValueError`` if the queue, the payload type, the type name or a default is invalid.
     """
 
     def __init__(
-        self, queue: str, payload_type: type[P], *, type_name: str | None = None, strict: bool = False, **defaults: Unpack[JobOptions]
+        self, queue: str, payload_type: type[P], *, type_name: str | None = None, strict: bool = True, **defaults: Unpack[JobOptions]
     ) -> None:
         self._queue = queue
         self._type_name = type_name
         self._payload_type = payload_type
         self._codec = Codec(payload_type, "payload", queue, strict)
+        self._codec.check_unambiguous(strict)
         self._defaults = defaults
         request_with(self, {}, {})  # Validates the queue, the type name and the defaults.
 
@@ -91,7 +92,7 @@ class JobType(Generic[P]):
         """Returns a copy of this job type that declares its result, for :meth:`Client.await_result`.
 
         ``result_type`` is any type that pydantic can decode, such as a dataclass or ``int``. If a handler passes with a result that would not
-        arrive as sent in that type, the attempt fails. Type checkers cannot infer a union, so annotate the variable in that case.
+        arrive as sent in that type, the job is dead. Type checkers cannot infer a union, so annotate the variable in that case.
         """
         return JobTypeWithResult(self, result_type)
 
@@ -136,6 +137,7 @@ class JobTypeWithResult(JobType[P], Generic[P, R]):
     def __init__(self, job_type: JobType[P], result_type: type[R]) -> None:
         vars(self).update(vars(job_type))
         self._result_codec = Codec(result_type, "result", job_type.queue, strict=True)
+        self._result_codec.check_unambiguous(self._codec.strict)
 
     def result_of(self, job: Job) -> R:
         """Returns the decoded result of a job that has passed, for example of a child from :meth:`ClaimedJob.children`.

@@ -11,7 +11,7 @@ from typing import Any
 from agwp._generated.messages import EnqueueJobRequest, Job, SaveStepRequest, Step
 from agwp._message import json_of
 from agwp._worker.claim import Claim
-from agwp._worker.steps import WaitingForChildren
+from agwp._worker.steps import WaitingForChildren, stored_as_value
 
 
 class MemorySteps:
@@ -25,7 +25,7 @@ class MemorySteps:
 
     def find(self, name: str) -> Step | None:
         self._check(name, None)
-        return self._stored(name) if name in self.values else None
+        return self._stored(name) if name in self.values or name in self._results else None
 
     def save(self, name: str, value: dict[str, object]) -> Step:
         self.values[name] = json.loads(json_of(value))["value"]
@@ -33,6 +33,8 @@ class MemorySteps:
 
     def children(self, name: str, jobs: list[EnqueueJobRequest]) -> list[Job]:
         self._check(name, jobs)
+        if name in self.values:
+            raise stored_as_value(name)
         self.requests[name] = jobs
         if jobs and name not in self._results:
             self._claim.is_released = True
@@ -49,8 +51,9 @@ class MemorySteps:
             raise WaitingForChildren
 
     def _stored(self, name: str) -> Step:
-        value = {"value": self.values[name]}
-        return Step(name=name, revision=0, value=value, wait=False, attempts=1, holder="local|test", saved_at=datetime.now(timezone.utc))
+        value = {"value": self.values.get(name)}
+        wait = name not in self.values
+        return Step(name=name, revision=0, value=value, wait=wait, attempts=1, holder="local|test", saved_at=datetime.now(timezone.utc))
 
     def _child(self, request: EnqueueJobRequest, result: Mapping[str, Any]) -> Job:
         now = datetime.now(timezone.utc)

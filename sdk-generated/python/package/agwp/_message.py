@@ -186,12 +186,6 @@ def json_of(fields: Dict[str, Any]) -> str:
         raise ValueError(f"a payload or result must be what JSON can say: {wrong}") from wrong
 
 
-def encode_typed(value: object) -> object:
-    """Returns a model, a dataclass or another value that pydantic can encode as plain JSON."""
-    # NaN stays NaN instead of becoming null, so that the caller rejects it.
-    return to_jsonable_python(value, by_alias=True, inf_nan_mode="constants")
-
-
 def encode_scalar(value: object) -> object:
     """The ``default`` of ``json.dumps``. It writes the same strings as a typed payload has."""
     if isinstance(value, (uuid.UUID, date, time, Decimal)):

@@ -8,7 +8,8 @@ from typing import Any, Callable, Dict, Optional, Union, cast
 
 from agwp._generated.messages import Attestation, CompleteJobRequest, FailJobRequest, JobOutcome, ReleaseJobRequest
 from agwp._masking import mask_secrets
-from agwp._message import encode_scalar, encode_typed
+from agwp._message import encode_scalar
+from agwp._typed_json import encode_typed
 
 TEXT_CHARS_MAX = 4096
 
@@ -159,21 +160,23 @@ class Outcome:
 
 def encode_result(value: object) -> Optional[dict[str, Any]]:
     """Returns the stored form of a typed result: an object as it is, None for null, and another value as ``{"value": ...}``."""
-    return wrap_result(encode_typed(value))
-
-
-def wrap_result(encoded: object) -> Optional[dict[str, Any]]:
+    encoded = encode_typed(value)
     if encoded is None:
         return None
     return cast("dict[str, Any]", encoded) if isinstance(encoded, dict) else {"value": encoded}
 
 
-def _stored_form(result: object) -> Optional[dict[str, Any]]:
-    """Keeps a dict that is already JSON unchanged. Raises :class:`UnstorableResult` for a value that has no JSON form."""
+def passed_with(returned: object) -> Outcome:
+    """Returns the outcome of a typed handler. The result is a copy, which later changes to the value do not affect."""
+    return Outcome.passed(result=_stored_form(returned, copy=True))
+
+
+def _stored_form(result: object, *, copy: bool = False) -> Optional[dict[str, Any]]:
+    """Without ``copy``, keeps a dict that is already JSON. Raises :class:`UnstorableResult` for a value that has no JSON form."""
     if result is None:
         return None
     try:
-        if _has_string_keys(result):
+        if not copy and _has_string_keys(result):
             with contextlib.suppress(TypeError):
                 json.dumps(result, allow_nan=False, default=encode_scalar)
                 return cast("dict[str, Any]", result)

@@ -11,12 +11,12 @@ from typing import Any, Callable, TypeVar, cast, overload
 
 from pydantic import ValidationError
 
-from agwp._codec import problems_of
+from agwp._codec import Codec, problems_of
 from agwp._exact_json import ReceivedObject
 from agwp._generated.messages import Attestation
 from agwp._job_type import JobType, JobTypeWithResult, codec_of, result_codec_of
 from agwp._message import literals_of
-from agwp._outcome import Outcome, cut, encode_result, typed_result_of
+from agwp._outcome import Outcome, UnstorableResult, cut, invalid_result, passed_with, typed_result_of
 from agwp._typed_result import check_result
 from agwp._unknown_type import UnknownTypeHandler
 from agwp._worker.claim import ClaimedJob, claim_of
@@ -79,12 +79,16 @@ class _Routes:
         return handler(payload, job)
 
     def _checked_outcome(self, job: ClaimedJob, returned: object) -> Outcome:
-        outcome = _to_outcome(returned)
-        if outcome.verdict == "passed":
-            job_type, _ = self._routes[job.job.queue, job.job.type]
-            if isinstance(job_type, JobTypeWithResult):
-                value = typed_result_of(returned) if isinstance(returned, Outcome) else returned
-                check_result(value, outcome.result, result_codec_of(cast("JobTypeWithResult[Any, object]", job_type)))
+        if isinstance(returned, Outcome) and returned.verdict != "passed":
+            return returned
+        job_type, _ = self._routes[job.job.queue, job.job.type]
+        codec = result_codec_of(cast("JobTypeWithResult[Any, object]", job_type)) if isinstance(job_type, JobTypeWithResult) else None
+        try:
+            outcome = _to_outcome(returned, codec)
+            if codec is not None:
+                check_result(typed_result_of(returned) if isinstance(returned, Outcome) else returned, outcome.result, codec)
+        except UnstorableResult as error:
+            return invalid_result(str(error))
         return outcome
 
 
@@ -216,7 +220,7 @@ def _require_sync(function: object) -> None:
         raise ValueError(f"{getattr(function, '__name__', function)} is async: use an AsyncRouter")
 
 
-def _to_outcome(returned: object) -> Outcome:
+def _to_outcome(returned: object, codec: Codec[object] | None) -> Outcome:
     if isinstance(returned, Outcome):
         return returned
     if isinstance(returned, Exception):
@@ -224,4 +228,4 @@ def _to_outcome(returned: object) -> Outcome:
     if inspect.isgenerator(returned):
         # Its return value, which can be a failed outcome, would be lost.
         raise TypeError("the handler returned a generator; it must finish its work and return the result")
-    return Outcome.passed(result=encode_result(returned))
+    return passed_with(returned if codec is None else codec.encode_result(returned))

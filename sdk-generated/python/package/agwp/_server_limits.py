@@ -29,6 +29,12 @@ def require_enqueueable(request: EnqueueJobRequest) -> None:
     fields.pop("after", None)
     if problem := _first_violation(fields):
         raise ValueError(problem)
+    if request.retry_delay_max_seconds is not None and not 0 < (request.retry_delay_seconds or 0) <= request.retry_delay_max_seconds:
+        raise ValueError("retry_delay_max_seconds requires retry_delay_seconds, and must not be less than it")
+    if request.delay_seconds is not None and request.run_at is not None:
+        raise ValueError("delay_seconds cannot be combined with run_at")
+    if request.max_delay_seconds is not None and fields.get("sequence_mode") != "replace":
+        raise ValueError("max_delay_seconds requires the sequence_mode replace")
 
 
 def storable(outcome: Outcome) -> Outcome:

@@ -6,7 +6,8 @@ import hashlib
 from collections.abc import Mapping
 
 from agwp._canonical_json import canonical_json
-from agwp._message import encode_typed, json_of, literals_of
+from agwp._message import json_of, literals_of
+from agwp._typed_json import encode_typed
 from agwp._worker.claim import ClaimedJob
 
 

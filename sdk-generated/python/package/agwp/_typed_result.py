@@ -12,7 +12,7 @@ from agwp._codec import Codec, problems_of
 from agwp._exact_json import Literals, loads
 from agwp._generated.messages import Job
 from agwp._message import json_of, literals_of
-from agwp._outcome import encode_result
+from agwp._outcome import UnstorableResult, encode_result
 
 R = TypeVar("R")
 
@@ -52,11 +52,11 @@ def result_of(job: Job, type_name: str | None, codec: Codec[R]) -> R:
     try:
         return _decode(job.result, literals_of(job), codec)
     except ValidationError as invalid:
-        raise InvalidResult(f"the result of job {job.job_id} does not decode: {problems_of(invalid, 'result')}", job) from invalid
+        raise InvalidResult(f"the result of job {job.job_id} does not decode: {problems_of(invalid, 'result')}", job) from None
 
 
 def check_result(value: R, stored: dict[str, Any] | None, codec: Codec[R]) -> None:
-    """Raises ``ValueError`` unless ``stored`` decodes to ``value``, or to a model or dataclass that a dict stands for."""
+    """Raises :class:`UnstorableResult` unless ``stored`` decodes to ``value``, or to a model or dataclass that a dict stands for."""
     received, literals = loads("null" if stored is None else json_of(stored))
     try:
         decoded = _decode(received, literals, codec)
@@ -64,7 +64,7 @@ def check_result(value: R, stored: dict[str, Any] | None, codec: Codec[R]) -> No
     except ValidationError as invalid:
         problem = problems_of(invalid, "result")
     if problem is not None:
-        raise ValueError(f"the result would not arrive as sent: {problem}")
+        raise UnstorableResult(f"the result would not arrive as sent: {problem}")
 
 
 def _stands_for(value: object, decoded: object) -> bool:

@@ -17,9 +17,6 @@ from agwp._worker.asynchronous import AsyncWorker, threaded_worker
 from agwp._worker.threaded import Worker, is_async, stop_when_empty
 from agwp._worker_logging import LEVELS, LoggingListener, configure_logging
 
-EXIT_ABANDONED = 1
-"""The exit status if the worker has left a handler running."""
-
 EXIT_REJECTED = 4
 """The exit status if the server rejects the token or the claims, as for ag-worker."""
 

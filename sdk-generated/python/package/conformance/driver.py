@@ -16,12 +16,13 @@ import re
 import sys
 import threading
 import time
+from dataclasses import asdict, dataclass
 from typing import Any, Callable, Dict, List, Optional
 
 import agwp
 
 _LOOK_SECONDS = 0.05
-_STEP_COMMANDS = ("step", "children")
+_STEP_COMMANDS = ("step", "children", "step_beside_children")
 
 _out = threading.Lock()
 
@@ -50,6 +51,12 @@ class Listener(agwp.WorkerListener):
         tell("unavailable")
 
 
+@dataclass
+class Quotient:
+    quotient: int
+    remainder: int
+
+
 class StepCommand:
     """Emits the events of a ``step`` or ``children`` command. As a context manager, it handles the exceptions of the call."""
 
@@ -57,16 +64,27 @@ class StepCommand:
         self.outcome: Optional[agwp.Outcome] = None
         self._order = order
         self._ran = False
+        self.value_type: Any = Quotient if order.get("typed") else None
+        self.started = threading.Event()
 
     def function(self) -> Any:
         self._ran = True
-        return self._order.get("value")
+        if self._order.get("nan"):
+            return float("nan")
+        return Quotient(**self._order["value"]) if self.value_type else self._order.get("value")
+
+    def slow_function(self) -> int:
+        tell("step_started", job_id=self._order["job_id"])
+        self.started.set()
+        while not os.path.exists(self._order["until"]):
+            time.sleep(_LOOK_SECONDS)
+        return 1
 
     def jobs(self) -> List[agwp.EnqueueJobRequest]:
         return [agwp.EnqueueJobRequest(**fields) for fields in self._order["jobs"]]
 
     def stepped(self, value: Any) -> None:
-        self._tell("stepped", ran=self._ran, value=value)
+        self._tell("stepped", ran=self._ran, value=asdict(value) if self.value_type else value)
 
     def collected(self, children: List[agwp.Job]) -> None:
         self._tell("collected", children=[child.model_dump(include={"job_id", "state", "outcome"}, exclude_none=True) for child in children])
@@ -140,7 +158,11 @@ class Handler:
     def _step(self, order: Dict[str, Any]) -> Optional[agwp.Outcome]:
         with StepCommand(order) as command:
             if order["do"] == "step":
-                command.stepped(self.job.step(order["name"], command.function))
+                command.stepped(self.job.step(order["name"], command.function, command.value_type))
+            elif order["do"] == "step_beside_children":
+                threading.Thread(target=self.job.step, args=(order["name"], command.slow_function), daemon=True).start()
+                command.started.wait()
+                command.collected(self.job.children("parts", command.jobs()))
             else:
                 command.collected(self.job.children(order["name"], command.jobs()))
         return command.outcome
@@ -148,7 +170,12 @@ class Handler:
     async def _async_step(self, order: Dict[str, Any]) -> Optional[agwp.Outcome]:
         with StepCommand(order) as command:
             if order["do"] == "step":
-                command.stepped(await self.job.async_step(order["name"], command.function))
+                command.stepped(await self.job.async_step(order["name"], command.function, command.value_type))
+            elif order["do"] == "step_beside_children":
+                step = asyncio.ensure_future(self.job.async_step(order["name"], lambda: asyncio.to_thread(command.slow_function)))
+                await asyncio.to_thread(command.started.wait)
+                command.collected(await self.job.async_children("parts", command.jobs()))
+                await step
             else:
                 command.collected(await self.job.async_children(order["name"], command.jobs()))
         return command.outcome

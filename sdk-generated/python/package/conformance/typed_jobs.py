@@ -3,27 +3,28 @@
 from __future__ import annotations
 
 import asyncio
-import builtins
 from collections.abc import Awaitable, Generator
 from contextlib import contextmanager
 from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta, timezone
 from decimal import Decimal
+from enum import Enum
 from functools import cache
 from pathlib import Path
-from typing import Any, Callable, Optional, TypeVar, Union
+from typing import Any, Callable, Generic, Optional, TypeVar, Union
 
 import agwp
 from agwp.otel import async_trace_context, trace_context
 from agwp.signing import InvalidSignature, SigningKey, VerificationKey
 from opentelemetry import trace
-from pydantic import BaseModel, Field
+from pydantic import AwareDatetime, BaseModel, Field
 
 P = TypeVar("P")
 R = TypeVar("R")
 Order = dict[str, Any]
 _POLL_SECONDS = 0.05
 _EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
+_UNSTORABLE = {"huge": "x" * 300_000, "nan": float("nan"), "nul": "a\0b"}
 
 
 @dataclass
@@ -64,21 +65,73 @@ class Sample(BaseModel):
     id: Optional[int] = None
     text: Optional[str] = None
     time: Optional[datetime] = None
-    bytes: Optional[builtins.bytes] = None
+    bytes: Optional[agwp.Bytes] = None
     untyped: Optional[dict[str, Any]] = None
     union: Union[Subscribe, Unsubscribe, None] = None
     subclass: Optional[Subscribe] = None
     excluded: Optional[str] = Field(None, exclude=True)
 
 
+class Color(Enum):
+    RED = "red"
+    GREEN = "green"
+    BLUE = "blue"
+
+
+@dataclass
+class Nested:
+    n: int
+
+
+class Wire(BaseModel, Generic[P]):
+    value: P
+
+
+class OptionalWire(BaseModel):
+    value: Optional[str] = None
+
+
+class Echo(BaseModel, Generic[P]):
+    text: str
+    echo: P
+
+
+# The type of the value, and the function that returns its text.
+_WIRE_TYPES: dict[str, tuple[Any, Callable[[Any], str]]] = {
+    "integer": (int, str),
+    "double": (float, str),
+    "boolean": (bool, lambda value: str(value).lower()),
+    "string": (str, str),
+    "enum": (Color, lambda value: str(value.value)),
+    "time": (AwareDatetime, lambda value: str((value - _EPOCH) // timedelta(milliseconds=1))),
+    "duration": (agwp.Duration, lambda value: str(value // timedelta(milliseconds=1))),
+    "decimal": (Decimal, str),
+    "bytes": (agwp.Bytes, bytes.hex),
+    "list": (list[int], lambda value: ",".join(map(str, value))),
+    "nested": (Nested, lambda value: str(value.n)),
+    "optional": (Optional[str], lambda value: "absent" if value is None else str(value)),
+}
+
+
+def _wire_routes(order: Order) -> list[tuple[agwp.JobType[Any], Callable[[Any, agwp.ClaimedJob], object]]]:
+    def route(name: str) -> tuple[agwp.JobType[Any], Callable[[Any, agwp.ClaimedJob], object]]:
+        value_type, text_of = _WIRE_TYPES[name]
+        payload_type: Any = OptionalWire if name == "optional" else Wire.__class_getitem__(value_type)
+        echo: Any = Echo.__class_getitem__(value_type)
+        return agwp.JobType(order["wire_queue"], payload_type, type_name=name), lambda wire, job: echo(text=text_of(wire.value), echo=wire.value)
+
+    return [route(name) for name in _WIRE_TYPES if "wire_queue" in order]
+
+
 @cache
 def sample_type(queue: str, strict: bool) -> agwp.JobType[Sample]:
-    return agwp.JobType(queue, Sample, strict=strict)
+    return agwp.JobType(queue, Sample) if strict else agwp.JobType(queue, Sample, strict=False)
 
 
 def enqueue_sample(order: Order) -> dict[str, object]:
     builders: dict[str, Callable[[str], object]] = {
         "ratio": float,
+        "bytes": str.encode,
         "time": lambda value: _EPOCH + timedelta(milliseconds=int(value)),
         "untyped": lambda value: {"n": int(value)},
         "union": lambda value: Unsubscribe(topic=value),
@@ -109,7 +162,7 @@ def enqueue_sum(order: Order) -> dict[str, object]:
     job_type, payload, via = sum_type(order["queue"]), Sum(order["a"], order["b"]), order.get("via")
     if via == "outbox":
         return {"row": job_type.outbox_json(payload, sequence_key="sums")}
-    with agwp.Client(order["server"], idempotent_enqueue=via == "idempotent") as client:
+    with agwp.Client(order["server"], idempotent_enqueue=False) if via == "unidentified" else agwp.Client(order["server"]) as client:
         if via == "idempotent":
             request = job_type.request(payload)
             job = client.enqueue_job(request)
@@ -191,6 +244,8 @@ def serve(order: Order, emit: Callable[..., None], on_asyncio: bool) -> None:
         router.handler(signed)(_as_async(_sign_result))
         router.handler(scripts)(async_script)
         router.handler(sample_type(order["sample_queue"], True))(_as_async(_describe))
+        for job_type, handler in _wire_routes(order):
+            router.handler(job_type)(_as_async(handler))
         async with agwp.AsyncClient(order["server"]) as client:
             await agwp.AsyncWorker(client, "typed", router.queues, router, **options).run_until_signal()
 
@@ -204,6 +259,8 @@ def serve(order: Order, emit: Callable[..., None], on_asyncio: bool) -> None:
     router.handler(signed)(_sign_result)
     router.handler(scripts)(script)
     router.handler(sample_type(order["sample_queue"], True))(_describe)
+    for job_type, handler in _wire_routes(order):
+        router.handler(job_type)(handler)
     with agwp.Client(order["server"]) as client:
         agwp.Worker(client, "typed", router.queues, router, **options).run_until_signal()
 
@@ -243,6 +300,10 @@ def _act(script: Script, job: agwp.ClaimedJob) -> object:
         raise agwp.JobFailed("found 2 problems")
     if script.action == "error":
         raise OSError("disk full")
+    if script.action == "leak":
+        raise OSError(script.key)
+    if script.action in _UNSTORABLE:
+        return _UNSTORABLE[script.action]
     if script.action == "trace":
         return trace.format_trace_id(trace.get_current_span().get_span_context().trace_id)
     if script.action == "attest":

@@ -8,24 +8,28 @@ import signal
 import sys
 
 import agwp
+from worker import CHECK, Check
+
+router = agwp.AsyncRouter()
 
 
-async def check(job: agwp.ClaimedJob) -> agwp.Outcome:
-    process = await asyncio.create_subprocess_exec("test", "-s", job.payload["path"], start_new_session=True)
+@router.handler(CHECK)
+async def check(payload: Check, job: agwp.ClaimedJob) -> int:
+    process = await asyncio.create_subprocess_exec("grep", "-c", "", "--", payload.path, stdout=asyncio.subprocess.PIPE, start_new_session=True)
     try:
-        status = await process.wait()
+        output, _ = await process.communicate()
     except asyncio.CancelledError:
         with contextlib.suppress(ProcessLookupError):
             os.killpg(process.pid, signal.SIGKILL)
         raise
-    if status not in (0, 1):
-        return agwp.Outcome.retry("unexpected_status", f"exit status {status}")
-    return agwp.Outcome.passed() if status == 0 else agwp.Outcome.failed("the file is empty or missing")
+    if process.returncode != 0:
+        raise agwp.JobFailed("the file is empty or unreadable")
+    return int(output)
 
 
 async def main() -> None:
     async with agwp.AsyncClient(sys.argv[1]) as client:
-        await agwp.AsyncWorker(client, "checker-2", ["validate"], check, concurrency=2).run_until_signal()
+        await agwp.AsyncWorker(client, "checker-2", router.queues, router, concurrency=2).run_until_signal()
 
 
 asyncio.run(main())

@@ -18,7 +18,7 @@ class Order(BaseModel):
     quantity: int
 
 
-INVOICE = agwp.JobType("invoices", Order, strict=True)
+INVOICE = agwp.JobType("invoices", Order, type_name="invoice")
 router = agwp.AsyncRouter()
 
 

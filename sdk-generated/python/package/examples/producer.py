@@ -2,13 +2,15 @@
 
 # tag::producer
 import sys
+from pathlib import Path
 
 import agwp
+from worker import CHECK, Check
 
 server, path = sys.argv[1:]
 with agwp.Client(server) as client:
     try:
-        job = client.enqueue_job(queue="validate", payload={"path": path}, unique_key=f"validate:{path}")
+        job = client.enqueue(CHECK, Check(path=Path(path)), unique_key=f"validate:{path}")
         print(job.job_id, job.state)
     except agwp.NoAnswer as error:
         sys.exit(f"the job may or may not have been stored; run this program again: {error}")

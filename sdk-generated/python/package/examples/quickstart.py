@@ -13,7 +13,7 @@ class Greeting:
     name: str
 
 
-GREET = agwp.JobType("greetings", Greeting, type_name="greet", strict=True, max_attempts=3).with_result(str)
+GREET = agwp.JobType("greetings", Greeting, type_name="greet", max_attempts=3).with_result(str)
 router = agwp.Router()
 
 

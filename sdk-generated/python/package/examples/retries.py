@@ -7,7 +7,7 @@ import agwp
 server = sys.argv[1]
 # tag::retries
 with agwp.Client(server, tries_max=10) as client:
-    # With a request_id, a lost response is retried too, and creates no second job.
+    # With your own request_id, running this program again creates no second job.
     job = client.enqueue_job(queue="reports", request_id="report:2026-12")
     print(client.get_job(job.job_id, timeout=5, tries_max=1).state)
 # end::retries

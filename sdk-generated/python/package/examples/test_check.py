@@ -1,6 +1,5 @@
 """Tests the handler of worker.py on a temporary server: ``AGWP_SERVER_JAR=agwp-server.jar python -m unittest test_check``."""
 
-# tag::test_check
 import threading
 import unittest
 from pathlib import Path
@@ -17,6 +16,3 @@ class CheckTest(unittest.TestCase):
             job = server.client.enqueue(CHECK, Check(path=Path(__file__)), max_attempts=1)
             job = server.client.await_job(job.job_id, timeout=30)
         self.assertEqual("passed", job.outcome, job.last_error)
-
-
-# end::test_check

@@ -17,17 +17,17 @@ def log_attempt(job: agwp.ClaimedJob, call_next: agwp.Handler) -> agwp.Outcome:
     return call_next(job)
 
 
-CHECK = agwp.JobType("validate", Check, strict=True)
+CHECK = agwp.JobType("validate", Check, type_name="check").with_result(int)
 router = agwp.Router(middleware=[log_attempt])
 
 
 @router.handler(CHECK)
-def check(payload: Check, job: agwp.ClaimedJob) -> dict[str, int]:
+def check(payload: Check, job: agwp.ClaimedJob) -> int:
     job.progress(50, f"reading {payload.path}")
     lines = payload.path.read_text().splitlines()
     if not lines:
         raise agwp.JobFailed("the file is empty")
-    return {"lines": len(lines)}
+    return len(lines)
 
 
 # end::worker

@@ -48,7 +48,7 @@ class RequestTest(unittest.TestCase):
         payload = {"a": None, "b": [{"c": None}], "d": {}}
         depth = dict.fromkeys(("queued", "claimed", "succeeded", "dead", "cancelled"), 0)
         queue = answer(200, {"queue": "q", "paused": False, "depth": depth})
-        with Stub(TAKEN, queue, answer(201, {"jobs": [JOB]})) as stub, agwp.Client(stub.url) as client:
+        with Stub(TAKEN, queue, answer(201, {"jobs": [JOB]})) as stub, agwp.Client(stub.url, idempotent_enqueue=False) as client:
             client.enqueue_job(agwp.EnqueueJobRequest(queue="q", payload=payload, priority=0))
             client.update_queue("q", agwp.UpdateQueueRequest(paused=False))
             client.enqueue_jobs(agwp.EnqueueJobsRequest(jobs=[agwp.EnqueueJobRequest(queue="q", payload=payload)]))
@@ -230,7 +230,7 @@ class RepeatTest(unittest.TestCase):
     def test_what_is_not_safe_is_not_repeated_then(self) -> None:
         for name, call in UNSAFE.items():
             for given, expected in ((LOST, agwp.NoAnswer), (problem(503, "unavailable"), agwp.AgwpError), (answer(504, {}), agwp.AgwpError)):
-                with self.subTest(name, given=given), Stub(given, TAKEN) as stub, agwp.Client(stub.url) as client:
+                with self.subTest(name, given=given), Stub(given, TAKEN) as stub, agwp.Client(stub.url, idempotent_enqueue=False) as client:
                     with self.assertRaises(expected):
                         call(client)
                     self.assertEqual(1, len(stub.requests))

@@ -33,7 +33,8 @@ class IgnoredFieldsTest(unittest.TestCase):
         self.assertIn(f"release {stub.requests[0]['headers']['Agwp-Contract']}. ", proto)
 
     def test_error_has_the_fields_and_the_result_and_is_not_retried(self) -> None:
-        with Stub(ignoring(JOB, "priority, request_id")) as stub, agwp.Client(stub.url) as client, self.assertRaises(agwp.AgwpError) as caught:
+        stub = Stub(ignoring(JOB, "priority, request_id"))
+        with stub, agwp.Client(stub.url, idempotent_enqueue=False) as client, self.assertRaises(agwp.AgwpError) as caught:
             client.enqueue_job(queue="q", priority=1, request_id="mine")
         error = pickle.loads(pickle.dumps(caught.exception))
         self.assertIsInstance(error, agwp.IgnoredFieldsError)

@@ -123,9 +123,9 @@ class ResultTest(unittest.TestCase):
                 self.assertEqual(outcome, self.run_returning(result_type, Outcome.passed(result=value)).outcome)
                 self.assertEqual(value, PRODUCT.with_result(result_type).result_of(finished(result=stored)))
 
-    def test_a_result_that_would_not_arrive_as_sent_fails_the_attempt(self) -> None:
+    def test_a_result_that_would_not_arrive_as_sent_makes_the_job_dead(self) -> None:
         for result_type, value, problem in (
-            (int, "14", "result would arrive as int instead of str"),
+            (int, "14", "result: Input should be a valid integer"),
             (int, None, "result: Input should be a valid integer"),
             (Lenient, Detailed(), "result would arrive as Lenient instead of Detailed"),
             (Union[Box, int], 1, "result would arrive as Box instead of int"),
@@ -134,14 +134,14 @@ class ResultTest(unittest.TestCase):
         ):
             for returned in (value, Outcome.passed(result=value)):
                 with self.subTest(result_type):
-                    expected = Outcome.retry("handler_failed", f"ValueError: the result would not arrive as sent: {problem}")
+                    expected = Outcome.dead("invalid_result", f"the result would not arrive as sent: {problem}")
                     self.assertEqual(expected, self.run_returning(result_type, returned).outcome)
 
     def test_a_dict_can_stand_for_the_declared_model_if_it_decodes(self) -> None:
         stored = {"id": "00000000-0000-0000-0000-000000000001", "total": "0.10"}
         self.assertEqual(stored, self.run_returning(Receipt, Outcome.passed(result=stored)).outcome.result)
         for invalid in ({"total": "0.10"}, {**stored, "totl": "0.20"}):
-            self.assertEqual("handler_failed", self.run_returning(Receipt, invalid).outcome.reason)
+            self.assertEqual("invalid_result", self.run_returning(Receipt, invalid).outcome.reason)
 
     def test_the_result_of_a_failed_outcome_is_not_checked(self) -> None:
         failed = Outcome.failed("no", result={"problems": 2})

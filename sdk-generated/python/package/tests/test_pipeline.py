@@ -94,7 +94,7 @@ class PipelineTest(unittest.TestCase):
             eventually(lambda: running.heard.words().count("reported") == 5)
 
         self.assertEqual(["succeeded", "succeeded", "dead", "succeeded", "succeeded"], self.states(jobs))
-        self.assertEqual("outcome_refused", self.direct.get_job(jobs[2]).last_error.reason)
+        self.assertEqual("invalid_result", self.direct.get_job(jobs[2]).last_error.reason)
 
     def test_a_fatal_error_releases_prefetched_jobs(self) -> None:
         jobs = self.enqueue(12)

@@ -111,7 +111,7 @@ class RoundTripTest(unittest.TestCase):
         order = Order(items=[Line(Decimal("1.10"))], by_id={UUID(int=1): (Size.SMALL, timedelta(1))}, tags={"a", "b"}, untyped={"n": [2**70]}, x=1)
         order._cache = 1
 
-        self.assertEqual([{"price": "1.10", "ratio": 1}], agwp.JobType("q", Order, strict=True).request(order).payload["items"])
+        self.assertEqual([{"price": "1.10", "ratio": 1}], agwp.JobType("q", Order).request(order).payload["items"])
 
     def test_a_set_may_arrive_in_another_order(self) -> None:
         class Seats(BaseModel):
@@ -125,14 +125,14 @@ class RoundTripTest(unittest.TestCase):
         for seat in set(range(64)) - {1, 8}:
             seats.taken.remove(seat)
 
-        self.assertEqual({"taken": [1, 8]}, agwp.JobType("q", Seats, strict=True).request(seats).payload)
+        self.assertEqual({"taken": [1, 8]}, agwp.JobType("q", Seats).request(seats).payload)
 
     def test_a_class_without_equality_is_compared_by_its_attributes(self) -> None:
         class Sku:
             def __init__(self, code: str, note: str = "") -> None:
                 self.code, self.note = code, note
 
-        skus = agwp.JobType("q", dict[str, Annotated[Any, PlainValidator(Sku), PlainSerializer(lambda sku: sku.code)]], strict=True)
+        skus = agwp.JobType("q", dict[str, Annotated[Any, PlainValidator(Sku), PlainSerializer(lambda sku: sku.code)]])
 
         self.assertEqual({"a": "x"}, skus.request({"a": Sku("x")}).payload)
         with self.assertRaisesRegex(ValueError, "payload.a.note would arrive with another value"):
@@ -143,7 +143,7 @@ class RoundTripTest(unittest.TestCase):
         class Discounted(Line):
             codes: list[str] = field(default_factory=list)
 
-        orders = agwp.JobType("q", Order, strict=True)
+        orders = agwp.JobType("q", Order)
         for order, message in (
             (Order(untyped={"ids": [1, UUID(int=1)]}), r"payload.untyped.ids\[1\] would arrive as str instead of UUID"),
             (Order(untyped={1: "a"}), "payload.untyped would arrive with other keys"),
@@ -170,19 +170,19 @@ class HelperTest(unittest.TestCase):
         ):
             with self.subTest(message):
                 with self.assertLogs("agwp", "WARNING") as logs:
-                    self.assertIsNone(self.run_typed(returned, False).reason)
+                    self.assertEqual("invalid_result" if "result" in message else None, self.run_typed(returned, False).reason)
                 self.assertRegex(logs.output[0], message)
                 with self.assertRaisesRegex(AssertionError, message):
                     self.run_typed(returned, True)
         for returned in (longest, nested, "\\u0000"):
             self.assertEqual("passed", self.run_typed(returned, True).verdict)
 
-    def test_the_strict_option_covers_untyped_handlers(self) -> None:
+    def test_untyped_handlers_are_checked_by_default(self) -> None:
         async def handler(job: agwp.ClaimedJob) -> agwp.Outcome:
             return agwp.Outcome.passed()
 
         with self.assertRaisesRegex(AssertionError, "the server would reject the payload"):
-            asyncio.run(run_async_handler(handler, claimed_job("q", {"name": "\0"}), strict=True))
+            asyncio.run(run_async_handler(handler, claimed_job("q", {"name": "\0"})))
 
     def test_the_middleware_that_returns_nothing_is_named(self) -> None:
         def forgetful(job: agwp.ClaimedJob, call_next: Any) -> Any:

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import asyncio
+import importlib
 import logging
-import runpy
+import sys
 import threading
+import time
 import unittest
 import uuid
 from dataclasses import dataclass
@@ -14,6 +16,7 @@ from decimal import Decimal
 from functools import partial
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import agwp
 from agwp.testing import claimed_job, run_async_handler, run_handler
@@ -35,23 +38,47 @@ def must_not_run() -> Any:
 
 
 class WithoutServerTest(unittest.TestCase):
-    def test_readme_example_waits_and_resumes(self) -> None:
-        count_lines = runpy.run_path(str(Path(__file__).parent.parent / "examples" / "steps.py"))["count_lines"]
-        first = run_handler(count_lines, claimed_job("q", {"pattern": __file__}))
+    def test_readme_example_waits_resumes_and_fails_with_a_child(self) -> None:
+        examples = Path(__file__).parent.parent / "examples"
+        with mock.patch.object(sys, "path", [str(examples), *sys.path]), mock.patch.object(sys, "dont_write_bytecode", True):
+            example = importlib.import_module("steps")
+        first = run_handler(example.router, claimed_job(example.COUNT, {"pattern": __file__}))
         self.assertEqual((True, agwp.Outcome.postpone(0), None), (first.waiting, first.outcome, first.error))
         self.assertEqual([{"path": __file__}], [request.payload for request in first.children["check"]])
 
-        second = run_handler(count_lines, claimed_job("q", {}, steps=first.steps, children={"check": [{"result": {"lines": 7}}]}))
-        self.assertEqual((False, {"lines": 7}), (second.waiting, second.outcome.result))
+        for child, expected in (({"result": {"value": 7}}, ("passed", {"value": 7})), ({"state": "dead"}, ("failed", None))):
+            job = claimed_job(example.COUNT, {"pattern": ""}, steps=first.steps, children={"check": [child]})
+            outcome = run_handler(example.router, job).outcome
+            self.assertEqual(expected, (outcome.verdict, outcome.result))
+
+    def test_stored_step_that_does_not_fit_makes_the_job_dead(self) -> None:
+        for call, message in (
+            (lambda job: job.step("a", must_not_run, int), "step 'a' does not fit its type: value: Input should be a valid integer"),
+            (lambda job: job.children("a", []), "step name 'a' for a value"),
+            (lambda job: job.step("b", must_not_run), "step name 'b' for children"),
+        ):
+            with self.subTest(message):
+                outcome = run_handler(call, claimed_job("q", {}, steps={"a": "4242"}, children={"b": []})).outcome
+                self.assertEqual("invalid_step", outcome.reason)
+                self.assertTrue(outcome.text.endswith(message), outcome.text)
+
+    def test_step_may_call_children(self) -> None:
+        async def handle(job: agwp.ClaimedJob) -> agwp.Outcome:
+            await asyncio.gather(*(job.async_step(f"{name}-step", partial(job.async_children, name, [])) for name in "ab"))
+            return agwp.Outcome.passed(result=job.step("c-step", lambda: job.children("c", [])))
+
+        self.assertEqual({"value": []}, asyncio.run(run_async_handler(handle, claimed_job("q", {}))).outcome.result)
 
     def test_value_that_would_change_is_rejected_and_not_saved(self) -> None:
         values = [float("nan"), [float("inf")], (1, 2), {1: "a"}, {1}, b"a", uuid.uuid4(), Decimal(1), {"at": INVOICE.at}, INVOICE, object()]
-        for value in values:
+        for value in [*values, "a\0", "x" * 65_536]:
             with self.subTest(value):
                 job = claimed_job("q", {})
                 with self.assertRaisesRegex(ValueError, "step 'a' cannot be saved"):
                     job.step("a", partial(lambda returned: returned, value))
-                self.assertEqual(1, job.step("a", lambda: 1))
+                self.assertRaises(agwp.InvalidStepError, job.step, "b", must_not_run)
+                run = run_handler(lambda job: agwp.Outcome.passed(), job)
+                self.assertEqual(("invalid_step", {}), (run.outcome.reason, run.steps))
         with self.assertRaisesRegex(ValueError, "step 'a' cannot be saved"):
             claimed_job("q", {}).step("a", lambda: float("nan"), float)
 
@@ -205,7 +232,6 @@ class WithServerTest(unittest.TestCase):
         def hold_the_wait(path: str, message: dict[str, Any]) -> dict[str, Any]:
             if message.get("waiting"):
                 released.set()
-                eventually(lambda: self.proxy.calls("/steps/find"))
                 # Stays unset, unless the step ends before this response arrives.
                 sent.wait(0.5)
             return message
@@ -228,6 +254,38 @@ class WithServerTest(unittest.TestCase):
         self.start(handle)
         self.heard.await_word("released")
         self.assertEqual([agwp.WaitingForChildren], eventually(lambda: raised))
+        self.assertEqual([], self.proxy.calls("/steps/find"))
+
+    def test_children_are_matched_with_the_requests_of_this_call(self) -> None:
+        def run(first: list[object], second: list[object]) -> agwp.Job:
+            return self.client.await_job(a_job(self.client, self.queue, payload={"attempts": [first, second]}), 30)
+
+        def handle(job: agwp.ClaimedJob) -> agwp.Outcome:
+            if "n" in job.payload:
+                return agwp.Outcome.passed()
+            requests = [agwp.EnqueueJobRequest(queue=self.queue, payload={"n": n}) for n in job.payload["attempts"][job.attempts - 1]]
+            return agwp.Outcome.passed(str([child.payload["n"] for child in job.children("parts", requests)]))
+
+        self.start(handle)
+        self.assertEqual("[2, 1, 1]", run([1, 1, 2], [2, 1.0, 1]).summary)
+        job = run([1, 2], [2, True])
+        self.assertEqual(("dead", "children_mismatch"), (job.state, job.last_error.reason))
+        self.assertRegex(job.last_error.message, r"jobs\[1\] \(queue \S+, no type\) is not stored; the stored child .* is not requested")
+
+    def test_running_step_is_saved_before_the_claim_ends(self) -> None:
+        def handle(job: agwp.ClaimedJob) -> agwp.Outcome:
+            started = threading.Event()
+            threading.Thread(target=job.step, args=("slow", lambda: started.set() or time.sleep(0.3))).start()
+            started.wait()
+            if job.payload:
+                job.children("parts", [agwp.EnqueueJobRequest(queue=a_queue())])
+            raise OSError("disk full")
+
+        self.start(handle)
+        for payload, event in (({"waits": True}, "released"), ({}, "reported")):
+            job_id = a_job(self.client, self.queue, payload=payload, max_attempts=1)
+            self.heard.await_word(event)
+            self.assertIn("slow", [step.name for step in self.client.list_job_steps(job_id).steps])
 
     def test_retries_end_when_the_lease_expires(self) -> None:
         raised = []

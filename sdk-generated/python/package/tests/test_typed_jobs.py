@@ -91,7 +91,7 @@ class JobTypeTest(unittest.TestCase):
             with self.subTest(payload), self.assertRaisesRegex(ValueError, "would decode another payload"):
                 agwp.JobType("q", type(payload)).request(payload)
         with self.assertLogs("agwp", "WARNING"):
-            self.assertEqual({"value": ENCODED["id"]}, agwp.JobType("q", Untyped).request(Untyped(value=VALUES["id"])).payload)
+            self.assertEqual({"value": ENCODED["id"]}, agwp.JobType("q", Untyped, strict=False).request(Untyped(value=VALUES["id"])).payload)
 
     def test_a_returned_error_or_generator_does_not_pass(self) -> None:
         def outcome_of(returned: object) -> Outcome:
@@ -150,12 +150,13 @@ class RouterTest(unittest.TestCase):
             with self.subTest(returned):
                 self.assertEqual(expected, self.run_both(lambda *_, value=returned: value).outcome)
 
-    def test_errors_and_values_outside_json_are_retried(self) -> None:
+    def test_errors_are_retried_but_values_outside_json_are_not(self) -> None:
         error = OSError("disk full")
         run = self.run_both(raising(error))
         self.assertEqual((Outcome.retry("handler_failed", "OSError: disk full"), error), (run.outcome, run.error))
-        for handler in (lambda *_: object(), lambda *_: {"a": math.nan}, lambda *_: Order()):
-            self.assertEqual("handler_failed", self.run_both(handler).outcome.reason)
+        for handler in (lambda *_: object(), lambda *_: {"a": math.nan}, lambda *_: Outcome.passed(result=object())):
+            self.assertEqual("invalid_result", self.run_both(handler).outcome.reason)
+        self.assertEqual("handler_failed", self.run_both(lambda *_: Order()).outcome.reason)
 
     def test_job_failed_is_a_failed_outcome(self) -> None:
         failed = raising(agwp.JobFailed("no", result={"n": 2}))

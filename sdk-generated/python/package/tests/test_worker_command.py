@@ -102,7 +102,7 @@ class WorkerCommandTest(unittest.TestCase):
         for arguments, token in (((), "from-variable"), (("--token-file", "token"), "from-file")):
             with self.subTest(token), Stub(problem(401, "unauthenticated")) as stub:
                 log = self.log_of(self.start("app:router", "--server", stub.url, "--lease", "7", *arguments, AGWP_TOKEN="from-variable"), 4)
-                self.assertRegex(log[-1], " ERROR agwp: the worker cannot claim jobs: refused: unauthenticated$")
+                self.assertRegex(log[-1], r" ERROR agwp: worker \S+ stopped: refused: unauthenticated \(unauthenticated, HTTP 401\)$")
                 self.assertEqual((f"Bearer {token}", 7), (stub.requests[0]["headers"]["Authorization"], stub.requests[0]["body"]["lease_seconds"]))
 
     def test_an_error_in_the_application_exits_with_2_and_a_traceback(self) -> None:

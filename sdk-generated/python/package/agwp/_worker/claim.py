@@ -264,7 +264,7 @@ class ClaimedJob:
     def __init__(self, claim: Claim, store: Optional[StepStore] = None) -> None:
         self._claim = claim
         self._log = LogWriter(claim.log)
-        self._steps = Steps(store or ServerSteps(claim), claim.job.queue)
+        self._steps = Steps(store or ServerSteps(claim), claim)
 
     def __repr__(self) -> str:
         return f"ClaimedJob({self.id!r}, fencing_token={self.fencing_token})"
@@ -343,7 +343,8 @@ class ClaimedJob:
             value_type: a type that pydantic can decode, such as a dataclass or ``datetime``. Without it, the value must be plain JSON or None.
 
         Raises:
-            ValueError: the name is invalid or was already used in this attempt, or the value would not be restored as it was returned.
+            ValueError: the name is invalid or was already used in this attempt.
+            InvalidStepError: the value cannot be stored, or the stored value does not fit the type. The job becomes dead.
             LostClaim: the claim is lost.
             AgwpError: the server rejected the step.
         """
@@ -363,7 +364,10 @@ class ClaimedJob:
         """Enqueues the jobs once, and returns them in request order when all have finished, with any outcome.
 
         While a child is unfinished, the call releases the claim without using an attempt, and raises :class:`WaitingForChildren`. The handler
-        later runs again from its start, so put earlier work in a :meth:`step`. The name and the other errors are as for :meth:`step`.
+        later runs again from its start, so put earlier work in a :meth:`step`. The call first waits for steps that run concurrently.
+
+        Every attempt must request the same queues, types, names and payloads, in any order. Otherwise the call raises :class:`InvalidStepError`.
+        The name and the other errors are as for :meth:`step`.
 
         Args:
             name: the name of the step that stores the children.
@@ -376,8 +380,8 @@ class ClaimedJob:
         return await self._steps.async_children(name, jobs)
 
 
-def store_of(job: ClaimedJob) -> StepStore:
-    return job._steps.store  # pyright: ignore[reportPrivateUsage]  # Private only to users.
+def steps_of(job: ClaimedJob) -> Steps:
+    return job._steps  # pyright: ignore[reportPrivateUsage]  # Private only to users.
 
 
 def claim_of(job: ClaimedJob) -> Claim:

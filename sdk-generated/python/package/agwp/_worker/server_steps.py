@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Callable, TypeVar
 from agwp._client import strict
 from agwp._errors import AgwpError, IgnoredFieldsError, LostClaim, is_page_of_proxy, may_pass, retry_after
 from agwp._generated.messages import EnqueueJobRequest, FindStepRequest, FindStepResponse, Job, SaveStepRequest, SaveStepResponse, Step
-from agwp._worker.steps import WaitingForChildren
+from agwp._worker.steps import WaitingForChildren, stored_as_value
 
 if TYPE_CHECKING:
     from agwp._worker.claim import Claim
@@ -41,6 +41,8 @@ class ServerSteps:
         self._claim.log.flush()
         self._fenced(lambda: self._save_and_wait(request))
         page = self._find(name, None)
+        if page.step is not None and not page.step.wait:
+            raise stored_as_value(name)
         children = list(page.children)
         while page.next_page_token:
             page = self._find(name, page.next_page_token)

@@ -6,11 +6,25 @@ import contextlib
 import inspect
 import threading
 from collections.abc import Awaitable, Generator, Iterable
-from typing import Any, Callable, Protocol, TypeVar, cast
+from contextvars import copy_context
+from typing import TYPE_CHECKING, Any, Callable, Protocol, TypeVar, cast
 
-from agwp._codec import Codec
+from pydantic import ValidationError
+
+from agwp._codec import Codec, problems_of
+from agwp._errors import AgwpError, InvalidStepError, LostClaim, may_pass
 from agwp._generated.messages import EnqueueJobRequest, Job, Step
-from agwp._message import json_of, literals_of
+from agwp._message import literals_of
+from agwp._outcome import Outcome, cut
+from agwp._server_limits import json_problem
+from agwp._transactions import require_no_transaction
+from agwp._worker.children import in_request_order
+from agwp._worker.running_steps import RunningSteps, is_inside_step
+
+if TYPE_CHECKING:
+    from agwp._worker.claim import Claim
+
+_VALUE_BYTES_MAX = 64 * 1024
 
 T = TypeVar("T")
 
@@ -38,48 +52,86 @@ class StepStore(Protocol):
 class Steps:
     """Implements the step methods of :class:`ClaimedJob`. Thread-safe."""
 
-    def __init__(self, store: StepStore, queue: str) -> None:
+    def __init__(self, store: StepStore, claim: Claim) -> None:
         self.store = store
-        self._queue = queue
+        self.running = RunningSteps(claim)
+        self._claim = claim
         self._lock = threading.Lock()
         self._names: set[str] = set()
+        self._fatal: InvalidStepError | None = None
+        self._handler_ended = False
 
     def step(self, name: str, function: Callable[[], T], value_type: type[T] | None) -> T:
+        require_no_transaction(name)
         codec = self._codec(value_type)
-        with self._using(name):
-            step = self.store.find(name)
+        with self._using(name), self.running.step(), self._recording():
+            step = self._find(name)
             if step is None:
                 value = function()
                 if inspect.iscoroutine(value):
                     value.close()
                     raise ValueError(f"the function of step {name!r} is async: use async_step")
-                step = self.store.save(name, _encode(name, value, codec))
+                step = self._save(name, _encode(name, value, codec))
             return _decode(step, codec)
 
     async def async_step(self, name: str, function: Callable[[], Awaitable[T] | T], value_type: type[T] | None) -> T:
+        require_no_transaction(name)
         codec = self._codec(value_type)
-        with self._using(name):
-            step = await _on_a_thread(lambda: self.store.find(name))
+        with self._using(name), self.running.step(), self._recording():
+            step = await _on_a_thread(lambda: self._find(name))
             if step is None:
                 value = function()
                 encoded = _encode(name, cast(T, await value if inspect.isawaitable(value) else value), codec)
-                step = await _on_a_thread(lambda: self.store.save(name, encoded))
+                step = await _on_a_thread(lambda: self._save(name, encoded))
             return _decode(step, codec)
 
     def children(self, name: str, jobs: Iterable[EnqueueJobRequest]) -> list[Job]:
-        with self._using(name):
-            return self.store.children(name, list(jobs))
+        require_no_transaction(name)
+        requests = list(jobs)
+        with self._using(name), self.running.release(), self._recording():
+            self._require_usable()
+            return in_request_order(name, requests, self.store.children(name, requests))
 
     async def async_children(self, name: str, jobs: Iterable[EnqueueJobRequest]) -> list[Job]:
-        requests = list(jobs)
-        return await _on_a_thread(lambda: self.children(name, requests))
+        require_no_transaction(name)
+        requests, context = list(jobs), copy_context()
+        return await _on_a_thread(lambda: context.run(self.children, name, requests))
+
+    def finish(self, outcome: Outcome) -> Outcome:
+        """Waits for the steps that the handler has left running. Returns the handler's outcome, unless a step has made the job dead."""
+        self._handler_ended = True
+        self.running.await_idle()
+        return outcome if self._fatal is None else Outcome.dead(self._fatal.reason, cut(str(self._fatal)))
 
     def _codec(self, value_type: type[T] | None) -> Codec[T]:
-        return Codec(cast("type[T]", Any) if value_type is None else value_type, "value", self._queue, strict=True)
+        return Codec(cast("type[T]", Any) if value_type is None else value_type, "value", self._claim.job.queue, strict=True)
+
+    def _find(self, name: str) -> Step | None:
+        self.running.await_releases()
+        self._require_no_fatal_error()
+        return self.store.find(name)
+
+    def _save(self, name: str, value: dict[str, object]) -> Step:
+        try:
+            return self.store.save(name, value)
+        except AgwpError as error:
+            if error.status not in (400, 413) or may_pass(error):
+                raise
+            raise InvalidStepError(f"step {name!r} cannot be saved: {error}") from error
+
+    def _require_no_fatal_error(self) -> None:
+        if self._fatal is not None:
+            raise self._fatal
+
+    def _require_usable(self) -> None:
+        self._require_no_fatal_error()
+        if self._handler_ended and not self._claim.is_released and not is_inside_step():
+            raise LostClaim("the claim is lost: its handler has returned", code="not_found")
 
     @contextlib.contextmanager
     def _using(self, name: str) -> Generator[None, None, None]:
         """Reserves the name for the rest of the attempt, unless the block raises."""
+        self._require_usable()
         with self._lock:
             if name in self._names:
                 raise ValueError(f"the step name {name!r} was already used in this attempt; in a loop, add the index to the name")
@@ -91,20 +143,37 @@ class Steps:
                 self._names.remove(name)
             raise
 
+    @contextlib.contextmanager
+    def _recording(self) -> Generator[None, None, None]:
+        """Records the first fatal error. Use it inside ``running``, so that the error is recorded before a wait for the step ends."""
+        try:
+            yield
+        except InvalidStepError as error:
+            self._fatal = self._fatal or error
+            raise
+
 
 def _encode(name: str, value: T, codec: Codec[T]) -> dict[str, object]:
     try:
         encoded = {"value": codec.encode(value)}
-        json_of(encoded)  # Rejects NaN and infinity.
-    except ValueError as error:
-        raise ValueError(f"step {name!r} cannot be saved: {error}") from error
+    except Exception as error:  # noqa: BLE001 - The type's own serializers and validators can raise anything.
+        raise InvalidStepError(f"step {name!r} cannot be saved: {error}") from None
+    if problem := json_problem(encoded, _VALUE_BYTES_MAX):
+        raise InvalidStepError(f"step {name!r} cannot be saved: its value {problem}")
     return encoded
 
 
 def _decode(step: Step, codec: Codec[T]) -> T:
     if step.wait:
-        raise ValueError(f"an earlier attempt used the step name {step.name!r} for children")
-    return codec.decode((step.value or {}).get("value"), literals_of(step))
+        raise InvalidStepError(f"an earlier attempt used the step name {step.name!r} for children")
+    try:
+        return codec.decode((step.value or {}).get("value"), literals_of(step))
+    except ValidationError as invalid:
+        raise InvalidStepError(f"the stored value of step {step.name!r} does not fit its type: {problems_of(invalid, 'value')}") from None
+
+
+def stored_as_value(name: str) -> InvalidStepError:
+    return InvalidStepError(f"an earlier attempt used the step name {name!r} for a value")
 
 
 def _on_a_thread(work: Callable[[], T]) -> Awaitable[T]:

@@ -23,7 +23,7 @@ from agwp._masking import log_failure, traceback_of
 from agwp._outcome import Outcome, UnstorableResult, cut, invalid_result, is_retry, masked, request_of, snapshot
 from agwp._server_limits import storable
 from agwp._throttle import UNREACHABLE, ThrottledWarning
-from agwp._worker.claim import Claim, ClaimedJob
+from agwp._worker.claim import Claim, ClaimedJob, claim_of, steps_of
 from agwp._worker.heartbeats import Heartbeats
 from agwp._worker.last_words import tell_apart
 from agwp._worker.report_queue import ReportQueue
@@ -578,7 +578,7 @@ class Worker:
                 if self._log_stack_traces:
                     job.log.write(f"\nThe handler failed:\n{claim.mask(traceback_of(raised))}")
             outcome = outcome_of_error(raised, claim)
-        return storable(masked(outcome, claim.mask))
+        return storable(final_outcome(job, outcome))
 
     def _end_unreported(self, claim: Claim) -> None:
         if claim.is_released:
@@ -669,6 +669,11 @@ def outcome_of_error(raised: BaseException, claim: Claim) -> Outcome:
     if isinstance(raised, UnstorableResult):
         return invalid_result(message)
     return Outcome.retry("handler_failed", cut(f"{type(raised).__name__}: {message}"))
+
+
+def final_outcome(job: ClaimedJob, outcome: Outcome) -> Outcome:
+    """Waits for the job's running steps, applies a fatal step error, and masks secrets."""
+    return masked(steps_of(job).finish(outcome), claim_of(job).mask)
 
 
 def as_outcome(returned: object) -> Outcome:
