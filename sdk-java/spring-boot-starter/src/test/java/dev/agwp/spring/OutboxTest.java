@@ -101,15 +101,15 @@ final class OutboxTest {
   @ValueSource(classes = {JdbcTransactionManager.class, JpaTransactionManager.class})
   void row_commits_and_rolls_back_with_a_transactional_handler(Class<?> manager) {
     application(manager).run(context -> {
-          JobRouter router = context.getBean(JobRouter.class);
-          assertThat(context.getBean(PlatformTransactionManager.class)).isInstanceOf(manager);
+      JobRouter router = context.getBean(JobRouter.class);
+      assertThat(context.getBean(PlatformTransactionManager.class)).isInstanceOf(manager);
 
-          assertThat(TestJob.of(PLACE.request(new Order(true))).run(router)).isEqualTo(Outcome.failed("declined"));
-          assertThat(rows()).isEmpty();
+      assertThat(TestJob.of(PLACE.request(new Order(true))).run(router)).isEqualTo(Outcome.failed("declined"));
+      assertThat(rows()).isEmpty();
 
-          assertThat(TestJob.of(PLACE.request(ORDER)).run(router)).isEqualTo(Outcome.passed(null));
-          assertThat(rows()).containsExactly(SHIP.outboxJson(ORDER, job -> job.priority(9)));
-        });
+      assertThat(TestJob.of(PLACE.request(ORDER)).run(router)).isEqualTo(Outcome.passed(null));
+      assertThat(rows()).containsExactly(SHIP.outboxJson(ORDER, job -> job.priority(9)));
+    });
   }
 
   private static ApplicationContextRunner application(Class<?> manager) {
