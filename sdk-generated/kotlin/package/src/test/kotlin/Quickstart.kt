@@ -7,7 +7,7 @@ import kotlin.time.Duration.Companion.seconds
 
 data class Greeting(val name: String, val salutation: String = "Hello")
 
-val greet = JobType("greetings", Greeting::class, strict = true) { maxAttempts = 3 }.named("greet").returning(String::class)
+val greet = JobType("greetings", Greeting::class) { maxAttempts = 3 }.named("greet").returning(String::class)
 
 val router = Router {
   handle(greet) { greeting -> "${greeting.salutation}, ${greeting.name}" }

@@ -65,10 +65,13 @@ open class AgwpClient internal constructor(transport: Transport) : Operations(tr
   }
 
   /**
-   * Returns a client that gives each enqueued job a random `requestId`, unless the job has one, and therefore retries an enqueue after a lost
-   * response. The two clients share their connections.
+   * Returns a client with or without generated request IDs. By default, a client gives each enqueued job a random `requestId`, unless the job has
+   * one, and therefore retries an enqueue after a lost response. The two clients share their connections.
    */
-  fun withIdempotentEnqueue(): AgwpClient = AgwpClient(Transport(transport.java.withIdempotentEnqueue()))
+  fun withIdempotentEnqueue(enabled: Boolean): AgwpClient = AgwpClient(Transport(transport.java.withIdempotentEnqueue(enabled)))
+
+  /** Returns a client that generates request IDs, which is the default. */
+  fun withIdempotentEnqueue(): AgwpClient = withIdempotentEnqueue(true)
 
   /**
    * Enqueues a job of a [JobType]. Retries and errors are those of [enqueueJob].

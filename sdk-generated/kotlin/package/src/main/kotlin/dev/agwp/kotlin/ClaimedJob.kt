@@ -3,14 +3,19 @@ package dev.agwp.kotlin
 import com.fasterxml.jackson.core.type.TypeReference
 import dev.agwp.kotlin.models.EnqueueJobRequest
 import dev.agwp.kotlin.models.Job
+import dev.agwp.sdk.JobSteps
 import java.io.PrintStream
 import java.lang.reflect.Type
 import kotlin.reflect.KClass
+import kotlin.reflect.KType
+import kotlin.reflect.full.starProjectedType
+import kotlin.reflect.typeOf
+import kotlinx.coroutines.SupervisorJob
 
 /** A job that this worker holds. */
 class ClaimedJob internal constructor(internal val claim: dev.agwp.sdk.ClaimedJob) {
-  /** Whether a router has passed this job to the handler of a strict job type. */
-  @Volatile internal var isTypeStrict = false
+  /** The parent of the handler and of its running steps. The worker cancels them through it. */
+  internal val stopSignal = SupervisorJob()
 
   /** The id of the job. */
   val id: String get() = claim.id()
@@ -51,37 +56,42 @@ class ClaimedJob internal constructor(internal val claim: dev.agwp.sdk.ClaimedJo
   /**
    * Returns the stored value of a step. If the step does not exist, runs the block and saves its result first. The block runs again if the worker
    * crashes before the save, but only one value is ever stored. If the block throws, nothing is saved and the exception propagates. Transient errors
-   * of the server are retried for as long as the claim lasts. This function is inline, so the caller needs a
-   * `jvmTarget` of 17 or later.
+   * of the server are retried for as long as the claim lasts. This function is inline, so the caller needs a `jvmTarget` of 17 or later.
+   *
+   * The failure of a sibling coroutine does not cancel the block, so that its work is saved. Every other cancellation does.
    *
    * @param T the type of the value, which is converted like a typed payload, may be null or `Unit`, and can have up to 64 KiB of JSON
    * @param name 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`, unique within the job
-   * @throws IllegalArgumentException if the name is malformed, or if the value would not be decoded as it was returned
-   * @throws IllegalStateException if this attempt has already used the name, or if the stored value is not of this type
+   * @throws IllegalArgumentException if the name is malformed
+   * @throws IllegalStateException if this attempt has already used the name
+   * @throws InvalidStepException if the value cannot be stored as it is, or if the stored value does not fit the type
    * @throws LostClaimException if the claim is lost and the handler is not cancelled yet
    * @throws AgwpException if the server rejects the step
    */
   suspend inline fun <reified T> step(name: String, noinline block: suspend () -> T): T =
-    typedStep(name, object : TypeReference<T>() {}.type, block)
+    typedStep(name, object : TypeReference<T>() {}.type, block, typeOf<T>())
 
   /** Like the inline [step], for a class without type parameters. */
-  suspend fun <T : Any> step(name: String, valueClass: KClass<T>, block: suspend () -> T): T = typedStep(name, valueClass.javaObjectType, block)
+  suspend fun <T : Any> step(name: String, valueClass: KClass<T>, block: suspend () -> T): T =
+    typedStep(name, valueClass.javaObjectType, block, valueClass.starProjectedType)
 
   @PublishedApi
   @Suppress("UNCHECKED_CAST")
-  internal suspend fun <T> typedStep(name: String, type: Type, block: suspend () -> T): T = TypedStep(claim, name, type).run(block) as T
+  internal suspend fun <T> typedStep(name: String, type: Type, block: suspend () -> T, kotlinType: KType): T =
+    TypedStep(this, name, TypedDecoder(type, kotlinType)).run(block) as T
 
   /**
-   * Enqueues child jobs once, and returns them in request order when all have finished, with any outcome. Until then, this call releases the claim
-   * without using an attempt, and throws. The handler later runs again from its start, so put earlier work in a [step]. Names, retries and errors
-   * are as for a step.
+   * Enqueues child jobs once, and returns them in the order of [jobs] when all have finished, with any outcome. Until then, this call waits for
+   * running steps, releases the claim without using an attempt, and throws. The handler later runs again from its start, so put earlier work in a
+   * [step]. Names, retries and errors are as for a step.
    *
-   * @param jobs 0 to 1,000 requests, for example from [JobType.request], without `requestId`, `uniqueKey` or `sequenceKey`. Ignored if an earlier
-   *   attempt has enqueued the children
+   * @param jobs 0 to 1,000 requests, for example from [JobType.request], without `requestId`, `uniqueKey` or `sequenceKey`
+   * @throws InvalidStepException if an earlier attempt has enqueued children with other queues, types, names or payloads
    * @throws WaitingForChildrenException if a child is unfinished; let it propagate
    */
   suspend fun children(name: String, jobs: List<EnqueueJobRequest>): List<Job> {
     val requests = jobs.map { it.inJava() }
-    return stepCall { claim.children(name, requests) }.map { it.inKotlin() }
+    val enclosing = enclosingSteps()
+    return stepCall { JobSteps.of(claim).children(name, requests, enclosing) }.map { it.inKotlin() }
   }
 }

@@ -4,9 +4,13 @@ import com.fasterxml.jackson.annotation.JsonInclude
 import com.fasterxml.jackson.core.type.TypeReference
 import dev.agwp.kotlin.infrastructure.Serializer
 import dev.agwp.kotlin.models.EnqueueJobRequest
+import dev.agwp.sdk.ServerLimits
 import dev.agwp.sdk.internal.RoundTrip
 import java.lang.reflect.Type
 import kotlin.reflect.KClass
+import kotlin.reflect.KType
+import kotlin.reflect.full.starProjectedType
+import kotlin.reflect.typeOf
 
 /**
  * A queue, an optional name, the type of its payloads and default options, shared by producers and workers.
@@ -17,25 +21,26 @@ import kotlin.reflect.KClass
 class JobType<P : Any> private constructor(
   val queue: String,
   val name: String?,
-  internal val payloadType: Type,
+  internal val decoder: TypedDecoder,
   strict: Boolean,
   private val defaults: JobOptions.() -> Unit,
 ) {
-  internal val roundTrip = RoundTrip("payload", queue, strict)
+  private val roundTrip = RoundTrip("payload", queue, strict)
 
   @PublishedApi
-  internal constructor(queue: String, payloadType: Type, strict: Boolean, defaults: JobOptions.() -> Unit) :
-    this(queue, null, payloadType, strict, defaults)
+  internal constructor(queue: String, payloadType: Type, strict: Boolean, defaults: JobOptions.() -> Unit, kotlinType: KType) :
+    this(queue, null, TypedDecoder(payloadType, kotlinType), strict, defaults)
 
   @PublishedApi
-  internal constructor(queue: String, payloadType: Type, defaults: JobOptions.() -> Unit) : this(queue, payloadType, false, defaults)
+  internal constructor(queue: String, payloadType: Type, defaults: JobOptions.() -> Unit, kotlinType: KType) :
+    this(queue, payloadType, true, defaults, kotlinType)
 
   /** Defines a job type whose payload class has no type parameters. The parameters are those of [jobType]. */
-  constructor(queue: String, payloadClass: KClass<P>, defaults: JobOptions.() -> Unit = {}) : this(queue, payloadClass.java, defaults)
+  constructor(queue: String, payloadClass: KClass<P>, defaults: JobOptions.() -> Unit = {}) : this(queue, payloadClass, true, defaults)
 
-  /** Defines a job type that may be strict, and whose payload class has no type parameters. The parameters are those of [jobType]. */
+  /** Defines a job type that may be lenient, and whose payload class has no type parameters. The parameters are those of [jobType]. */
   constructor(queue: String, payloadClass: KClass<P>, strict: Boolean, defaults: JobOptions.() -> Unit = {}) :
-    this(queue, payloadClass.java, strict, defaults)
+    this(queue, payloadClass.java, strict, defaults, payloadClass.starProjectedType)
 
   /**
    * Returns a copy whose jobs have this `type`, so that it can share its queue with other job types.
@@ -46,17 +51,18 @@ class JobType<P : Any> private constructor(
   fun named(name: String): JobType<P> {
     // The Java SDK validates the name.
     dev.agwp.sdk.JobType.of(queue, Any::class.java).named(name)
-    return JobType(queue, name, payloadType, roundTrip.isStrict, defaults)
+    return JobType(queue, name, decoder, roundTrip.isStrict, defaults)
   }
 
   /** Returns this job type with a declared result, whose class has no type parameters. `Unit` means no result. */
-  fun <R : Any> returning(resultClass: KClass<R>): JobTypeWithResult<P, R> = JobTypeWithResult(this, resultClass.javaObjectType, false)
+  fun <R : Any> returning(resultClass: KClass<R>): JobTypeWithResult<P, R> =
+    JobTypeWithResult(this, resultClass.javaObjectType, false, resultClass.starProjectedType)
 
   /**
    * Returns this job type with a declared result that may be generic or nullable, as in `returning<List<String>>()`. This function is inline, so the
    * caller needs a `jvmTarget` of 17 or later.
    */
-  inline fun <reified R> returning(): JobTypeWithResult<P, R> = JobTypeWithResult(this, object : TypeReference<R>() {}.type, null is R)
+  inline fun <reified R> returning(): JobTypeWithResult<P, R> = JobTypeWithResult(this, object : TypeReference<R>() {}.type, null is R, typeOf<R>())
 
   /**
    * Builds the request for one job, for example for [AgwpClient.enqueueJobs].
@@ -73,8 +79,14 @@ class JobType<P : Any> private constructor(
   /**
    * Returns the JSON for the `request` column of an outbox row, which `agwp-server relay` enqueues after your transaction commits. The parameters and
    * errors are those of [request].
+   *
+   * @throws IllegalArgumentException also if the server would reject the job, for example for U+0000 or a payload over 256 KiB
    */
-  fun outboxJson(payload: P, overrides: JobOptions.() -> Unit = {}): String = OUTBOX_MAPPER.writeValueAsString(request(payload, overrides))
+  fun outboxJson(payload: P, overrides: JobOptions.() -> Unit = {}): String {
+    val request = request(payload, overrides)
+    ServerLimits.requireEnqueueable(request.inJava())
+    return OUTBOX_MAPPER.writeValueAsString(request)
+  }
 }
 
 /** Omits unset fields, but keeps the nulls within a payload. */
@@ -90,13 +102,13 @@ private val OUTBOX_MAPPER = Serializer.jacksonObjectMapper.copy()
  * @param defaults evaluated for each job
  */
 inline fun <reified P : Any> jobType(queue: String, noinline defaults: JobOptions.() -> Unit = {}): JobType<P> =
-  JobType(queue, object : TypeReference<P>() {}.type, defaults)
+  JobType(queue, object : TypeReference<P>() {}.type, defaults, typeOf<P>())
 
 /**
- * Defines a job type that may be strict, for example `jobType<Greeting>("greetings", strict = true)`. The other parameters are as without [strict].
+ * Defines a job type that may be lenient, for example `jobType<Greeting>("greetings", strict = false)`. The other parameters are as without [strict].
  *
  * @param strict whether to reject a payload that a handler would not receive as it was sent, such as a subclass or a class with an ignored property.
- *   Otherwise, the first such payload causes a warning. A [TestJob] that runs the handler of a strict type is strict too.
+ *   Job types are strict by default. With false, the first such payload causes a warning; the rules for decoding apply either way.
  */
 inline fun <reified P : Any> jobType(queue: String, strict: Boolean, noinline defaults: JobOptions.() -> Unit = {}): JobType<P> =
-  JobType(queue, object : TypeReference<P>() {}.type, strict, defaults)
+  JobType(queue, object : TypeReference<P>() {}.type, strict, defaults, typeOf<P>())

@@ -5,6 +5,7 @@ import dev.agwp.kotlin.models.Job
 import dev.agwp.sdk.internal.AwaitedResult
 import dev.agwp.sdk.internal.RoundTrip
 import java.lang.reflect.Type
+import kotlin.reflect.KType
 
 /**
  * A [JobType] that declares the result of its jobs, from [JobType.returning]. [AgwpClient.awaitResult] returns that result, and the compiler checks
@@ -16,7 +17,9 @@ class JobTypeWithResult<P : Any, R> @PublishedApi internal constructor(
   val jobType: JobType<P>,
   private val resultType: Type,
   private val nullable: Boolean,
+  kotlinType: KType,
 ) {
+  private val decoder = TypedDecoder(resultType, kotlinType)
   private val roundTrip = RoundTrip("result", jobType.queue, true)
 
   /** See [JobType.request]. */
@@ -28,11 +31,11 @@ class JobTypeWithResult<P : Any, R> @PublishedApi internal constructor(
   /**
    * Returns the outcome of a handler that returns this result. A handler of [Router.Builder.handleOutcome] can add an attestation with `copy`.
    *
-   * @throws IllegalArgumentException if the result would not arrive as sent
+   * @throws IllegalArgumentException if the result would not arrive as sent; in a handler, it makes the job dead with `invalid_result`
    */
   fun passed(result: R): Outcome.Passed {
     val json = encodeResult(result)
-    roundTrip.check(result) { decode(json) }
+    checkingResult { roundTrip.check(result) { decode(json) } }
     return Outcome.Passed(result = json)
   }
 
@@ -52,8 +55,8 @@ class JobTypeWithResult<P : Any, R> @PublishedApi internal constructor(
   @Suppress("UNCHECKED_CAST")
   internal fun decode(stored: Map<String, Any?>?): R {
     if (resultType == Unit::class.java) return Unit as R
-    val decoder = AwaitedResult.Decoder { json, wrapped -> decodeResult(if (wrapped) json["value"] else json, resultType) }
-    return AwaitedResult.decode(stored, nullable, decoder) { plain(it, "result") } as R
+    val unwrapping = AwaitedResult.Decoder { json, wrapped -> decoder.decode(if (wrapped) json["value"] else json, "result") }
+    return AwaitedResult.decode(stored, nullable, unwrapping) { plain(it, "result") } as R
   }
 }
 

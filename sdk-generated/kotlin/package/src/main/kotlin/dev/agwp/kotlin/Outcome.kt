@@ -10,7 +10,7 @@ sealed interface Outcome {
     /** For people, at most 4096 characters. */
     val summary: String?
 
-    /** What was found, for programs: at most 256 KiB as JSON. It may hold data classes; what JSON cannot say fails the attempt. */
+    /** What was found, for programs: at most 256 KiB as JSON. It may hold data classes; a result that cannot be stored makes the job dead. */
     val result: Map<String, Any?>?
 
     /** Where the log is, an http or https URL. */
@@ -70,6 +70,10 @@ internal fun Outcome.inJava(): dev.agwp.sdk.Outcome =
     is Outcome.GiveUp -> dev.agwp.sdk.Outcome.giveUp(reason, message)
   }
 
+/** Converts a failure that the Java runtime has created in place of the handler's outcome. */
+internal fun dev.agwp.sdk.Outcome.asFailure(): Outcome =
+  if (givesUp()) Outcome.GiveUp(reason().orEmpty(), text()) else Outcome.Retry(reason().orEmpty(), text())
+
 private fun Outcome.Retry.retryInJava() =
   if (reason == POSTPONED && delay != null) {
     dev.agwp.sdk.Outcome.postpone(delay.inJava())
@@ -78,7 +82,7 @@ private fun Outcome.Retry.retryInJava() =
   }
 
 private fun dev.agwp.sdk.Outcome.withAllOf(verdict: Outcome.Verdict) = apply {
-  verdict.result?.let { withResult(it.inPlainJson("result")) }
+  verdict.result?.let { withResult(checkingResult { it.inPlainJson("result") }) }
   verdict.logUrl?.let { withLogUrl(it) }
   verdict.attestation?.let { withAttestation(it.mediaType, it.body) }
 }

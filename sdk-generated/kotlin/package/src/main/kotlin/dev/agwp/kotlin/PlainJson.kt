@@ -2,9 +2,12 @@ package dev.agwp.kotlin
 
 import com.fasterxml.jackson.core.JsonFactory
 import com.fasterxml.jackson.core.JsonFactoryBuilder
+import com.fasterxml.jackson.core.JsonGenerator
 import com.fasterxml.jackson.core.JsonParseException
 import com.fasterxml.jackson.core.JsonProcessingException
+import com.fasterxml.jackson.core.JsonStreamContext
 import com.fasterxml.jackson.core.StreamReadConstraints
+import com.fasterxml.jackson.core.exc.StreamConstraintsException
 import com.fasterxml.jackson.core.json.JsonWriteFeature
 import com.fasterxml.jackson.databind.BeanDescription
 import com.fasterxml.jackson.databind.DeserializationFeature
@@ -12,6 +15,7 @@ import com.fasterxml.jackson.databind.JavaType
 import com.fasterxml.jackson.databind.JsonSerializer
 import com.fasterxml.jackson.databind.SerializationConfig
 import com.fasterxml.jackson.databind.SerializationFeature
+import com.fasterxml.jackson.databind.exc.InvalidDefinitionException
 import com.fasterxml.jackson.databind.module.SimpleModule
 import com.fasterxml.jackson.databind.ser.BeanSerializer
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier
@@ -24,11 +28,15 @@ import com.fasterxml.jackson.module.kotlin.KotlinFeature
 import com.fasterxml.jackson.module.kotlin.isKotlinClass
 import com.fasterxml.jackson.module.kotlin.jacksonMapperBuilder
 import com.fasterxml.jackson.module.kotlin.readValue
+import dev.agwp.sdk.internal.DecodingRules
 import kotlin.reflect.full.memberProperties
 import kotlin.time.Duration
 import kotlin.time.Instant
 import kotlin.uuid.ExperimentalUuidApi
 import kotlin.uuid.Uuid
+
+@Suppress("UNCHECKED_CAST")
+internal fun Map<String, Any?>.inPlainJson(field: String) = plain(this, field) as Map<String, Any>
 
 /**
  * A payload or a result as maps, lists, texts and numbers. The SDK for Java, which sends it, would write a class by the getters that the compiler
@@ -37,14 +45,22 @@ import kotlin.uuid.Uuid
  * @param field what the message of a refusal calls it
  * @throws IllegalArgumentException when JSON would not say what it holds
  */
-internal fun Map<String, Any?>.inPlainJson(field: String): Map<String, Any> =
+internal fun plain(value: Any, field: String): Any? =
   try {
-    PARSERS.createParser(OF_KOTLIN.writeValueAsString(this)).use { OF_KOTLIN.readValue<Map<String, Any?>>(it) }.withItsNulls()
+    PARSERS.createParser(OF_KOTLIN.writeValueAsString(value)).use { OF_KOTLIN.readValue<Any?>(it) }
   } catch (unreadable: JsonParseException) {
-    throw IllegalArgumentException("the $field cannot be written as JSON, which has no NaN and no Infinity; give null or a text", unreadable)
+    val path = pathOf(unreadable.processor.parsingContext)
+    throw IllegalArgumentException("$field$path cannot be written as JSON, which has no NaN and no Infinity; give null or a text")
   } catch (unwritable: JsonProcessingException) {
-    throw IllegalArgumentException("the $field cannot be written as JSON: ${unwritable.message}", unwritable)
+    // Only the messages of Jackson's limits are certain to contain no value.
+    val limit = (unwritable.cause ?: unwritable) as? StreamConstraintsException
+    throw IllegalArgumentException(
+      if (limit != null) "$field cannot be written as JSON: ${limit.originalMessage}" else DecodingRules.describeUnwritable(field, unwritable),
+    )
   }
+
+private fun pathOf(position: JsonStreamContext): String =
+  if (position.inRoot()) "" else pathOf(position.parent) + if (position.inArray()) "[${position.currentIndex}]" else ".${position.currentName}"
 
 private const val PAYLOAD_BYTES_MAX = 256 * 1024
 
@@ -82,8 +98,8 @@ private object RefusesTheGarbled : BeanSerializerModifier() {
     if (writer is BeanSerializer || writer is UnknownSerializer) {
       val type = bean.beanClass
       val hasProperties = writer.properties().hasNext() || bean.findAnyGetter() != null
-      require(hasProperties && isAValue(type)) { "${type.name} is no data; give a data class, a map, a list, a text or a number in its place" }
-      require(!isAnnotatedForKotlinx(type)) {
+      ensure(hasProperties && isAValue(type)) { "${type.name} is no data; give a data class, a map, a list, a text or a number in its place" }
+      ensure(!isAnnotatedForKotlinx(type)) {
         "${type.name} has annotations of kotlinx.serialization, which Jackson does not read; give ObjectMapper().readTree(Json.encodeToString(it))"
       }
     }
@@ -91,8 +107,13 @@ private object RefusesTheGarbled : BeanSerializerModifier() {
   }
 
   override fun modifyKeySerializer(config: SerializationConfig, key: JavaType, bean: BeanDescription, writer: JsonSerializer<*>): JsonSerializer<*> {
-    require(writer !is StdKeySerializers.Default || !isData(key.rawClass)) { "${key.rawClass.name} is the key of a map; give texts as keys" }
+    ensure(writer !is StdKeySerializers.Default || !isData(key.rawClass)) { "${key.rawClass.name} is the key of a map; give texts as keys" }
     return writer
+  }
+
+  /** The message of any other exception would be withheld, because it could contain a value. */
+  private fun ensure(condition: Boolean, problem: () -> String) {
+    if (!condition) throw InvalidDefinitionException.from(null as JsonGenerator?, problem(), null as JavaType?)
   }
 
   // Pair and Triple are data classes.

@@ -56,32 +56,36 @@ class Router(configure: Builder.() -> Unit) : suspend (ClaimedJob) -> Outcome {
      *
      * If the handler returns an [Outcome], the attempt ends with that outcome. Any other value passes the job and becomes its result, as
      * `{"value": ...}` unless it is a JSON object. `Unit` and null leave no result. [JobFailedException] completes the job as failed, and other
-     * exceptions are retried. If the payload does not decode, the job becomes dead with the reason `invalid_payload`.
+     * exceptions are retried. If the payload does not decode, the job becomes dead with the reason `invalid_payload`, and if the
+     * result cannot be stored, with `invalid_result`.
      *
-     * @throws IllegalArgumentException if the queue already has a handler for the type
+     * @throws IllegalArgumentException if the queue already has a handler for the type, or if Jackson cannot create the payload's class
      */
     fun <P : Any> handle(type: JobType<P>, handler: suspend ClaimedJob.(payload: P) -> Any?) {
       val route = routeKey(type.queue, type.name)
       require(route !in routes) { "the queue ${type.queue} already has a handler" + type.name?.let { " for the type $it" }.orEmpty() }
+      // Throws only if the class is unusable.
+      type.decode(emptyMap())
       routes[route] = { job ->
-        job.isTypeStrict = type.roundTrip.isStrict
         type.decode(job.claim.payload()).fold(
           onSuccess = { payload -> job.handler(payload).let { it as? Outcome ?: Outcome.Passed(result = encodeResult(it)) } },
-          onFailure = { Outcome.GiveUp("invalid_payload", it.message) },
+          onFailure = { Outcome.GiveUp("invalid_payload", it.message?.truncated()) },
         )
       }
     }
 
-    /** Registers the handler of a job type that declares its result. If the result would not arrive as sent, the attempt fails. */
+    /** Registers the handler of a job type that declares its result. If the result would not arrive as sent, the job becomes dead. */
     fun <P : Any, R> handle(type: JobTypeWithResult<P, R>, handler: suspend ClaimedJob.(payload: P) -> R) =
       handle(type.jobType) { type.passed(handler(it)) }
 
     /**
      * Like [handle], for a handler that signs its result or postpones its job. It passes the job by returning [JobTypeWithResult.passed]. If the
-     * result of a passed outcome is not of the declared type, the attempt fails.
+     * result of a passed outcome is not of the declared type, the job becomes dead.
      */
     fun <P : Any> handleOutcome(type: JobTypeWithResult<P, *>, handler: suspend ClaimedJob.(payload: P) -> Outcome) =
-      handle(type.jobType) { payload -> handler(payload).also { if (it is Outcome.Passed) type.decode(it.result?.inPlainJson("result")) } }
+      handle(type.jobType) { payload ->
+        handler(payload).also { if (it is Outcome.Passed) checkingResult { type.decode(it.result?.inPlainJson("result")) } }
+      }
   }
 }
 

@@ -29,8 +29,11 @@ class TestJob private constructor(private val java: dev.agwp.sdk.TestJob) {
   /** Everything that has been written to the job's log. */
   val log: String get() = java.log()
 
-  /** Makes [run] fail for what the server would reject, as it does for the handler of a strict job type. Returns this job. */
-  fun strict(): TestJob = apply { java.strict() }
+  /** Sets whether [run] fails for what the server would reject, which is the default, or only logs a warning. Returns this job. */
+  fun strict(enabled: Boolean): TestJob = apply { java.strict(enabled) }
+
+  /** Restores the default, `strict(true)`. Returns this job. */
+  fun strict(): TestJob = strict(true)
 
   /**
    * Supplies the outcomes of the job's children. [ClaimedJob.children] runs this handler or [Router] once for each child, in request order, and
@@ -43,19 +46,15 @@ class TestJob private constructor(private val java: dev.agwp.sdk.TestJob) {
   fun nextAttempt(): TestJob = TestJob(java.nextAttempt())
 
   /**
-   * Runs a handler or a [Router] and returns the outcome that a worker would report: an exception becomes a retry with `handler_failed`. It logs a
-   * warning if the server would reject the payload or the outcome, for example for a result over 256 KiB or a string with U+0000.
+   * Runs a handler or a [Router] and returns the outcome that a worker would report: an exception becomes a retry with `handler_failed`, and an
+   * invalid step or result makes the job dead.
    *
-   * @throws AssertionError instead of the warning, if this job or the handler's job type is strict
+   * @throws AssertionError if the server would reject the payload or the outcome, for example for a summary with U+0000
    */
   suspend fun run(handler: suspend (ClaimedJob) -> Outcome): Outcome {
-    // A worker also fails the attempt if it cannot convert the outcome.
-    val (outcome, converted) = runCatching { coroutineScope { handler(claimed) }.let { it to it.inJava() } }.getOrElse { thrown ->
-      currentCoroutineContext().ensureActive()
-      return Outcome.Retry("handler_failed", thrown.toString())
-    }
-    if (claimed.isTypeStrict) strict()
-    java.run(JobHandler { converted })
-    return outcome
+    val returned = runCatching { coroutineScope { handler(claimed) } }.onFailure { currentCoroutineContext().ensureActive() }
+    val converted = returned.mapCatching { it.inJava() }
+    val reported = onAThread { java.run(JobHandler { converted.getOrThrow() }) }
+    return if (reported === converted.getOrNull()) returned.getOrThrow() else reported.asFailure()
   }
 }

@@ -4,19 +4,18 @@ import com.fasterxml.jackson.core.JsonParser
 import com.fasterxml.jackson.databind.DeserializationContext
 import com.fasterxml.jackson.databind.DeserializationFeature
 import com.fasterxml.jackson.databind.JsonDeserializer
-import com.fasterxml.jackson.databind.JsonMappingException
-import com.fasterxml.jackson.databind.MapperFeature
-import com.fasterxml.jackson.databind.cfg.CoercionAction
-import com.fasterxml.jackson.databind.cfg.CoercionInputShape
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException
 import com.fasterxml.jackson.databind.module.SimpleModule
-import com.fasterxml.jackson.databind.type.LogicalType
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule
 import com.fasterxml.jackson.module.kotlin.KotlinFeature
 import com.fasterxml.jackson.module.kotlin.jacksonMapperBuilder
+import dev.agwp.sdk.internal.DecodingRules
+import dev.agwp.sdk.internal.InvalidResultException
 import java.lang.reflect.Type
-import kotlin.time.Duration
-import kotlin.time.Instant
+import java.math.BigInteger
+import kotlin.reflect.KType
+import kotlin.time.toKotlinDuration
+import kotlin.time.toKotlinInstant
 import kotlin.uuid.ExperimentalUuidApi
 import kotlin.uuid.Uuid
 
@@ -26,57 +25,78 @@ internal fun encodePayload(payload: Any): Map<String, Any> {
 }
 
 internal fun encodeResult(value: Any?): Map<String, Any?>? =
-  if (value == null || value == Unit) null else plain(value, "result").let { it.asObject() ?: mapOf("value" to it) }
+  if (value == null || value == Unit) null else checkingResult { plain(value, "result") }.let { it.asObject() ?: mapOf("value" to it) }
 
-internal fun plain(value: Any, field: String): Any? = mapOf(field to value).inPlainJson(field)[field]
+/** Converts or checks a handler's result. A failure makes the job dead, because a retry would repeat the work and fail again. */
+internal fun <T> checkingResult(check: () -> T): T =
+  try {
+    check()
+  } catch (invalid: IllegalArgumentException) {
+    throw InvalidResultException(invalid.message.orEmpty())
+  }
 
 @Suppress("UNCHECKED_CAST")
 private fun Any?.asObject() = this as? Map<String, Any>
 
-/** Returns the decoded payload, or a failure whose message names the invalid field and fits in an outcome. */
+/** Decodes plain JSON as one type. The Java type selects the deserializer, and the Kotlin type specifies where null is allowed. */
+internal class TypedDecoder(javaType: Type, kotlinType: KType) {
+  private val type = DECODER.constructType(javaType)
+  private val nulls = DeclaredNulls.of(kotlinType)
+
+  /**
+   * @param root the start of the path in an error message
+   * @throws DecodingRules.Mismatch if the JSON does not fit the type. The message names the path, and never the value
+   * @throws IllegalArgumentException if Jackson cannot create the type
+   */
+  fun decode(json: Any?, root: String): Any? {
+    if (type.rawClass == Unit::class.java) return Unit
+    val value = try {
+      json?.let { DECODER.convertValue<Any?>(it, type) }
+    } catch (invalid: IllegalArgumentException) {
+      val cause = invalid.cause ?: invalid
+      if (cause is InvalidDefinitionException) throw IllegalArgumentException(cause.originalMessage)
+      throw DecodingRules.Mismatch(DecodingRules.describe(root, cause))
+    }
+    nulls.violation(value)?.let { throw DecodingRules.Mismatch("$root$it: expected a value, but it is missing or null") }
+    return value
+  }
+}
+
+/** Returns the decoded payload, or a failure whose message names the invalid field. An unusable type is the worker's bug, and throws. */
+@Suppress("UNCHECKED_CAST")
 internal fun <P : Any> JobType<P>.decode(payload: Map<String, Any?>): Result<P> =
   try {
-    Result.success(DECODER.convertValue<P>(payload, DECODER.constructType(payloadType)))
-  } catch (invalid: IllegalArgumentException) {
-    // The worker's type is at fault, so the job must survive until the worker is fixed.
-    if (invalid.cause is InvalidDefinitionException) throw invalid
-    Result.failure(invalid.withPath("payload"))
+    Result.success(decoder.decode(payload, "payload") as P)
+  } catch (invalid: DecodingRules.Mismatch) {
+    Result.failure(invalid)
   }
-
-/** Decodes a stored result or its member `value`, or throws an IllegalArgumentException that names the invalid field. */
-internal fun decodeResult(json: Any?, type: Type): Any? =
-  try {
-    DECODER.convertValue<Any?>(json, DECODER.constructType(type))
-  } catch (invalid: IllegalArgumentException) {
-    throw invalid.withPath("result")
-  }
-
-private fun IllegalArgumentException.withPath(root: String): IllegalArgumentException {
-  val mapping = cause as? JsonMappingException
-  val path = mapping?.path.orEmpty().joinToString("") { if (it.fieldName != null) ".${it.fieldName}" else "[${it.index}]" }
-  return IllegalArgumentException("$root$path: ${mapping?.originalMessage ?: message}".truncated(), this)
-}
 
 /** Returns as much of the string as fits in an outcome. */
 internal fun String.truncated(): String = take(dev.agwp.sdk.Outcome.TEXT_CHARS_MAX).trimEnd(Char::isHighSurrogate)
 
-/** Reads what [inPlainJson] writes. By default, Jackson would read null as 0, 1.5 as 1, and numbers and strings as each other. */
+/** Reads what [inPlainJson] writes, by the Java SDK's rules. */
 @OptIn(ExperimentalUuidApi::class)
-internal val DECODER = jacksonMapperBuilder { enable(KotlinFeature.KotlinPropertyNameAsImplicitName).enable(KotlinFeature.NewStrictNullChecks) }
-  .addModule(JavaTimeModule())
-  .addModule(SimpleModule("agwp").parsing(Duration::parseIsoString).parsing { Instant.parse(it) }.parsing(Uuid::parse))
-  .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES, DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
-  .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-  .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
-  .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-  .withCoercionConfig(LogicalType.Textual) { strings ->
-    listOf(CoercionInputShape.Integer, CoercionInputShape.Float, CoercionInputShape.Boolean).forEach { strings.setCoercion(it, CoercionAction.Fail) }
-  }
-  .build()
+private val DECODER = DecodingRules.apply(
+  jacksonMapperBuilder { enable(KotlinFeature.KotlinPropertyNameAsImplicitName).enable(KotlinFeature.NewStrictNullChecks) }
+    .addModule(JavaTimeModule())
+    .addModule(
+      SimpleModule("agwp")
+        .converting(java.time.Duration::toKotlinDuration)
+        .converting(java.time.Instant::toKotlinInstant)
+        .converting<String, Uuid>(Uuid::parse)
+        // The Kotlin module would truncate a fraction.
+        .converting<BigInteger, UByte> { "$it".toUByte() }
+        .converting<BigInteger, UShort> { "$it".toUShort() }
+        .converting<BigInteger, UInt> { "$it".toUInt() }
+        .converting<BigInteger, ULong> { "$it".toULong() },
+    )
+    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+    .build(),
+)
 
-private inline fun <reified T : Any> SimpleModule.parsing(noinline parse: (String) -> T): SimpleModule =
-  addDeserializer(T::class.java, StringDeserializer(parse))
+private inline fun <reified S : Any, reified T : Any> SimpleModule.converting(noinline convert: (S) -> T): SimpleModule =
+  addDeserializer(T::class.java, ConvertingDeserializer(S::class.java, convert))
 
-private class StringDeserializer<T>(private val parse: (String) -> T) : JsonDeserializer<T>() {
-  override fun deserialize(parser: JsonParser, context: DeserializationContext): T = parse(context.readValue(parser, String::class.java))
+private class ConvertingDeserializer<S, T>(private val source: Class<S>, private val convert: (S) -> T) : JsonDeserializer<T>() {
+  override fun deserialize(parser: JsonParser, context: DeserializationContext): T = convert(context.readValue(parser, source))
 }

@@ -10,7 +10,6 @@ import java.util.concurrent.atomic.AtomicBoolean
 import java.util.concurrent.atomic.AtomicReference
 import kotlin.coroutines.AbstractCoroutineContextElement
 import kotlin.coroutines.CoroutineContext
-import kotlin.coroutines.EmptyCoroutineContext
 import kotlin.time.Duration
 import kotlin.time.Duration.Companion.seconds
 import kotlinx.coroutines.CoroutineName
@@ -26,11 +25,12 @@ import kotlinx.coroutines.job
 import kotlinx.coroutines.launch
 import kotlinx.coroutines.supervisorScope
 import kotlinx.coroutines.withContext
+import org.slf4j.LoggerFactory
 
 /**
  * Claims jobs and runs a coroutine for each, heartbeats meanwhile and reports how it ended.
  *
- * Handlers are children of [run], with its dispatcher and context. One is cancelled when its claim is lost or its job times out, and nothing is
+ * Handlers have the dispatcher and context of [run], which waits for them. One is cancelled when its claim is lost or its job times out, and nothing is
  * reported then. Claims, heartbeats and reports are those of the worker for Java, on threads of their own, so a busy dispatcher costs no lease
  * (ADR-0055).
  *
@@ -47,13 +47,13 @@ import kotlinx.coroutines.withContext
  * @param maxPendingReports how many outcomes may await the server's acknowledgement while their slots run other jobs, 0..1000
  * @param logStackTraces whether a handler's exception is written to the job's log, with its stack trace and causes
  * @param maxAbandonedHandlers how many handlers may keep running without a slot, 0..1000. A handler is abandoned if it is still running 5 seconds
- *   after its job timed out or its claim was lost, and [run] does not wait for it.
+ *   after its job timed out or its claim was lost, and [run] then ends with an exception instead of waiting for it.
  * @param handler does the work of one job. What it throws ends the attempt without a verdict, and the server tries again.
  * @throws IllegalArgumentException when an option is out of its range; the message says which
  */
 class Worker(
   client: AgwpClient,
-  label: String,
+  private val label: String,
   queues: List<String>,
   concurrency: Int = 1,
   leaseSeconds: Int = 60,
@@ -64,7 +64,7 @@ class Worker(
   prefetch: Int = 0,
   maxPendingReports: Int = 0,
   logStackTraces: Boolean = true,
-  private val maxAbandonedHandlers: Int = 0,
+  maxAbandonedHandlers: Int = 0,
   private val handler: suspend (ClaimedJob) -> Outcome,
 ) {
   /** Creates a worker without prefetch or asynchronous completion. The parameters are those of the primary constructor. */
@@ -155,13 +155,14 @@ class Worker(
    * @throws AgwpException when the server refuses the claims themselves, as [AccessRefusedException] when it refuses the token; handlers that
    *   run get their grace time before
    * @throws UnfencedServerException when fencing is required and the server does not check it
-   * @throws IllegalStateException when its dispatcher does not take a handler; the claims are handed back before
+   * @throws IllegalStateException when it has abandoned a handler, or when its dispatcher rejects a handler; the claims are handed back before
    */
   suspend fun run() = working(runtime::run)
 
   /**
-   * Works until SIGTERM or SIGINT, then shuts down as [shutdown] does and returns. A second signal ends the grace period. While this function runs,
-   * the two signals do not end the JVM. Cancellation and errors are as for [run].
+   * Works until SIGTERM or SIGINT, then shuts down as [shutdown] does and returns. A second signal ends the grace period, and a signal after the
+   * grace period abandons the remaining handlers. While this function runs, the two signals do not end the JVM. Cancellation and errors are as
+   * for [run].
    */
   suspend fun runUntilSignal() = working(runtime::runUntilSignal)
 
@@ -191,7 +192,13 @@ class Worker(
         runtime.close(java.time.Duration.ZERO)
       }
       claimed.await()
-    }.getOrElse { throw told(it) }.also { check(!rejected) { "the dispatcher of the worker has rejected a handler: it is closed, or full" } }
+    }.getOrElse { throw told(it) }.also { if (rejected) failForDispatcher() }
+  }
+
+  private fun failForDispatcher(): Nothing {
+    val problem = "the dispatcher of the worker has rejected a handler: it is closed, or full"
+    LoggerFactory.getLogger(dev.agwp.sdk.Worker::class.java).error("worker {} stopped: {}", label, problem)
+    error(problem)
   }
 
   /** On the thread that the runtime has for the job, which it interrupts when the claim is lost or to be handed back. */
@@ -202,11 +209,11 @@ class Worker(
     val watch = CancellationWatch()
     // A cancelled coroutine drops its result.
     val returned = AtomicReference<Outcome>()
-    // A scope waits for its children, so a handler that may be abandoned has another parent.
-    val parent = if (maxAbandonedHandlers > 0) Job() else EmptyCoroutineContext
-    val work = scope.async(CoroutineName("agwp-job-${claim.id()}") + ofAHandler + parent) {
+    val job = ClaimedJob(claim)
+    // The runtime waits for the handler. The scope would also wait for an abandoned one, so it is not the parent.
+    val work = scope.async(CoroutineName("agwp-job-${claim.id()}") + ofAHandler + job.stopSignal) {
       begun.set(true)
-      returned.set(watch.run { handler(ClaimedJob(claim)) })
+      returned.set(watch.run { handler(job) })
     }
     val ended = CompletableFuture<Unit>()
     work.invokeOnCompletion { ended.complete(Unit) }
@@ -221,7 +228,7 @@ class Worker(
         CountDownLatch(1).await()
       }
     } catch (stopped: InterruptedException) {
-      work.cancel(if (claim.isLost) "the claim is lost" else "the worker ends")
+      job.stopSignal.cancel(if (claim.isLost) "the claim is lost" else "the worker ends")
       // The claim is kept, and its place taken, until the handler has cleaned up.
       ended.join()
       if (!watch.mayHaveObserved) HandlerThread.current().resetObservation()
@@ -239,8 +246,7 @@ class Worker(
     work.getCompletionExceptionOrNull()?.cause is RejectedExecutionException && launch {}.isCancelled
 
   // What no handler returned is a failure that the runtime made.
-  private fun dev.agwp.sdk.Outcome.inKotlin(): Outcome =
-    outcomes[this] ?: if (givesUp()) Outcome.GiveUp(reason().orEmpty(), text()) else Outcome.Retry(reason().orEmpty(), text())
+  private fun dev.agwp.sdk.Outcome.inKotlin(): Outcome = outcomes[this] ?: asFailure()
 
   private fun told(failure: Throwable): Throwable =
     when (failure) {

@@ -147,8 +147,9 @@ class AgwpClientTest {
   fun a_call_is_repeated_just_where_the_contract_makes_that_safe() = inTime {
     assertEquals(2, tries { getJob("j1") })
     assertEquals(2, tries { cancelJob("j1") })
-    assertEquals(2, tries { enqueueJob("q", uniqueKey = "k") })
-    assertEquals(1, tries { enqueueJob("q") })
+    assertEquals(2, tries { enqueueJob("q") })
+    assertEquals(2, tries { withIdempotentEnqueue(false).enqueueJob("q", uniqueKey = "k") })
+    assertEquals(1, tries { withIdempotentEnqueue(false).enqueueJob("q") })
     assertEquals(1, tries { failJob("j1", "w") })
     assertEquals(1, tries { with(triesMax = 1).getJob("j1") })
   }

@@ -1,13 +1,7 @@
 package dev.agwp.kotlin
 
-import java.io.File
 import kotlin.time.Duration.Companion.minutes
 import kotlin.time.Duration.Companion.seconds
-import kotlinx.coroutines.Dispatchers
-import kotlinx.coroutines.cancelAndJoin
-import kotlinx.coroutines.launch
-import kotlinx.coroutines.runBlocking
-import kotlinx.coroutines.withContext
 import kotlinx.coroutines.withTimeout
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Assertions.assertTrue
@@ -15,20 +9,22 @@ import org.junit.jupiter.api.Test
 
 /** The snippets of the README. */
 class ExamplesTest {
+  data class CheckFile(val path: String)
+
   private val server = SERVER
+  private val checkFile = jobType<CheckFile>("validate").named("check-file")
 
   @Test
   fun the_examples_of_the_readme_work_together() = inTime {
     // tag::producer
     val client = AgwpClient(server)
-    val job = client.enqueueJob(queue = "validate", payload = mapOf("path" to "README.md"), uniqueKey = "validate:README.md")
+    val job = client.enqueue(checkFile, CheckFile("README.md")) { uniqueKey = "check-file:README.md" }
 
     client.listJobsAll(queue = "validate", state = "queued").collect { println(it.jobId) }
     // end::producer
-    val working = launch { work(client) }
+    Worker(client, "checker-1", Router { handle(checkFile) { it.path } }).runOne()
 
-    assertEquals("${File("README.md").readLines().size} lines", client.awaitJob(job.jobId, 1.minutes).summary)
-    working.cancelAndJoin()
+    assertEquals(mapOf("value" to "README.md"), client.awaitJob(job.jobId, 1.minutes).result)
     assertEquals("succeeded", stateOf(client, job.jobId))
     assertEquals("no such job", stateOf(client, "none"))
     assertTrue(stateOf(AgwpClient("http://127.0.0.1:2", triesMax = 1), "none").startsWith("retry later: no response from"))
@@ -40,18 +36,6 @@ class ExamplesTest {
     assertEquals(withoutRetries, withDeadline)
   }
 
-  // tag::worker
-  suspend fun checkFile(job: ClaimedJob): Outcome {
-    val file = File(job.payload["path"] as String)
-    job.progress(50, "reading $file")
-    job.log.println("checking $file")
-    val lines = withContext(Dispatchers.IO) { file.readLines().size }
-    return if (lines > 0) Outcome.Passed("$lines lines") else Outcome.Failed("the file is empty")
-  }
-
-  suspend fun work(client: AgwpClient) = Worker(client, "checker-1", listOf("validate"), handler = ::checkFile).runUntilSignal()
-  // end::worker
-
   // tag::errors
   suspend fun stateOf(client: AgwpClient, jobId: String): String =
     try {
@@ -62,18 +46,4 @@ class ExamplesTest {
       if (rejected.reason == "unknown_job") "no such job" else throw rejected
     }
   // end::errors
-
-  // tag::test
-  @Test
-  fun a_missing_file_is_retried() = runBlocking {
-    TestServer.start().use { server ->
-      val job = server.client.enqueueJob(queue = "validate", payload = mapOf("path" to "missing.txt"))
-
-      Worker(server.client, "test", listOf("validate"), handler = ::checkFile).runOne()
-
-      val after = server.client.getJob(job.jobId)
-      assertEquals("queued" to "handler_failed", after.state to after.lastError?.reason)
-    }
-  }
-  // end::test
 }

@@ -68,7 +68,7 @@ class PlainJsonTest {
     )
     Stub(Stub.Answer(400)).use { stub ->
       for ((value, _) in expected) {
-        assertThrows<AgwpException> { AgwpClient(stub.url).enqueueJob("q", payload = mapOf("v" to value)) }
+        assertThrows<AgwpException> { AgwpClient(stub.url).withIdempotentEnqueue(false).enqueueJob("q", payload = mapOf("v" to value)) }
       }
 
       assertEquals(expected.map { """{"queue":"q","payload":{"v":${it.second}}}""" }, stub.seen.map { it.body })
@@ -91,19 +91,20 @@ class PlainJsonTest {
     for ((value, words) in advice) {
       val refused = assertThrows<IllegalArgumentException>(words) { client.enqueueJob(queue, payload = mapOf("v" to value)) }.message!!
 
-      assertTrue(refused.startsWith("the payload cannot be written as JSON") && words in refused, refused.take(500))
+      val path = if (words == "nesting depth") "payload" else "payload.v"
+      assertTrue(refused.startsWith(path) && " cannot be written as JSON" in refused && words in refused, refused.take(500))
     }
     assertEquals(emptyList<Any>(), client.listJobs(queue = queue).jobs)
   }
 
   @Test
-  fun a_result_that_is_refused_fails_the_attempt_and_says_why() = inTime {
+  fun a_result_that_is_refused_makes_the_job_dead_and_says_why() = inTime {
     val jobId = client.enqueueJob(queue).jobId
 
     Worker(client, "w", listOf(queue)) { Outcome.Passed(result = mapOf("state" to Pending)) }.runOne()
 
     val error = client.getJob(jobId).lastError!!
-    assertEquals("handler_failed", error.reason)
-    assertTrue("the result cannot be written as JSON" in error.message!!, error.message)
+    assertEquals("dead" to "invalid_result", client.getJob(jobId).state to error.reason)
+    assertTrue("result.state cannot be written as JSON" in error.message!!, error.message)
   }
 }

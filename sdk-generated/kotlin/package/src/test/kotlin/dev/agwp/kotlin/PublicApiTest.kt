@@ -14,6 +14,7 @@ class PublicApiTest {
     AgwpClient::class,
     AgwpException::class,
     IgnoredFieldsException::class,
+    InvalidStepException::class,
     Worker::class,
     WorkerListener::class,
     ClaimedJob::class,

@@ -19,7 +19,7 @@ class RecordingClientTest {
     val exact = Charge(BigDecimal("12345678901234567.90"))
     val ten = Charge(BigDecimal.TEN)
 
-    val jobs = client.enqueueJobs(listOf(unnamed.request(ten), charge.request(ten))).jobs + client.withIdempotentEnqueue().enqueue(charge, exact)
+    val jobs = client.enqueueJobs(listOf(unnamed.request(ten), charge.request(ten))).jobs + client.withIdempotentEnqueue(false).enqueue(charge, exact)
 
     assertEquals(listOf("queued" to null, "queued" to "charge", "queued" to "charge"), jobs.map { it.state to it.type })
     assertEquals(listOf(ten, exact), client.payloads(charge))
@@ -33,7 +33,7 @@ class RecordingClientTest {
     val payload = mapOf("rate" to 0.5, "note" to null).withItsNulls()
     val request = EnqueueJobRequest("billing", payload, labels = listOf("a=b"), sequenceKey = "s", sequenceMode = SequenceMode.entries.first())
 
-    client.enqueueJob(request)
+    client.withIdempotentEnqueue(false).enqueueJob(request)
 
     assertEquals(listOf(request), client.requests)
   }

@@ -75,7 +75,7 @@ class RouterTest {
       jobWith("id" to "x".repeat(5000)) to "payload.id",
       jobWith("id" to 1.5) to "payload.id",
       jobWith("id" to 1L.shl(40)) to "payload.id",
-      jobWith("id" to -1) to "id is negative",
+      jobWith("id" to -1) to "payload: rejected with IllegalArgumentException at ${Order::class.java.name}.<init>",
       jobWith("id" to 1, "note" to 2) to "payload.note",
       jobWith("id" to 1, "items" to null) to "payload.items",
       jobWith("id" to 1, "items" to listOf(null)) to "payload.items",
@@ -100,12 +100,14 @@ class RouterTest {
     assertEquals(Outcome.Failed("no"), outcomeOf { throw JobFailedException("no") })
     assertEquals(Outcome.Failed("x".repeat(4096)), outcomeOf { throw JobFailedException("x".repeat(5000)) })
     assertEquals(Outcome.Retry("handler_failed", "java.lang.IllegalStateException: disk full"), outcomeOf { error("disk full") })
-    assertEquals("handler_failed", (outcomeOf { Double.NaN } as Outcome.Retry).reason)
+    assertEquals("invalid_result", (outcomeOf { Double.NaN } as Outcome.GiveUp).reason)
   }
 
   @Test
-  fun a_payload_type_that_cannot_be_created_is_retried() = inTime {
-    val outcome = TestJob(jobType<Unit>(queue).request(Unit)).run(Router { handle(jobType<Runnable>(queue)) {} })
+  fun a_payload_type_that_cannot_be_created_is_rejected_or_retried() = inTime {
+    assertThrows<IllegalArgumentException> { Router { handle(jobType<Runnable>(queue)) {} } }
+
+    val outcome = jobWith("task" to emptyMap<String, Any>()).run(Router { handle(jobType<Map<String, Runnable>>(queue)) {} })
 
     assertEquals("handler_failed", (outcome as Outcome.Retry).reason)
   }

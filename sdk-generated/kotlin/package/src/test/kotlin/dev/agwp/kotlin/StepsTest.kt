@@ -20,31 +20,54 @@ import org.junit.jupiter.api.assertThrows
 import org.junit.jupiter.api.io.TempDir
 
 class StepsTest {
-  data class Review(val text: String)
+  data class ReviewFile(val path: String)
+
+  data class ReviewLine(val text: String)
 
   data class Price(val amount: BigDecimal, val note: String? = null)
 
-  private val review = jobType<Review>("reviews")
+  private val reviewFile = jobType<ReviewFile>("reviews").named("review-file").returning<Int>()
+  private val reviewLine = jobType<ReviewLine>("reviews").named("review-line")
   private val test = TestJob(EnqueueJobRequest(queue = "q"))
   private val job = test.claimed
 
   // tag::steps
-  suspend fun reviewFile(job: ClaimedJob): Outcome {
-    val lines = job.step("read") { withContext(Dispatchers.IO) { File(job.payload["path"] as String).readLines() } }
-    val reviews = job.children("review", lines.map { review.request(Review(it)) })
-    return Outcome.Passed("${reviews.count { it.outcome == "passed" }} lines passed")
+  val router = Router {
+    handle(reviewFile) { (path) ->
+      val lines = step("read") { withContext(Dispatchers.IO) { File(path).readLines() } }
+      val reviews = children("review", lines.map { reviewLine.request(ReviewLine(it)) })
+      reviews.find { it.outcome != "passed" }?.let { throw JobFailedException("the review ${it.jobId} did not pass") }
+      reviews.size
+    }
   }
   // end::steps
 
+  private fun reviewOf(file: File) = TestJob(reviewFile.request(ReviewFile(file.path))).withChildren(
+    Router {
+      handle(reviewLine) { (text) ->
+        check(text != "crash")
+        text.ifEmpty { throw JobFailedException("the text is empty") }
+      }
+    },
+  )
+
   @Test
   fun the_example_resumes_with_its_stored_step_and_children(@TempDir directory: File) = runBlocking {
-    val file = directory.resolve("a.txt").apply { writeText("one\n\nthree\n") }
-    val first = TestJob(EnqueueJobRequest(queue = "files", payload = mapOf("path" to file.path)))
-      .withChildren(Router { handle(review) { (text) -> text.ifEmpty { throw JobFailedException("the text is empty") } } })
+    val file = directory.resolve("a.txt").apply { writeText("one\ntwo\n") }
+    val first = reviewOf(file)
 
-    assertEquals(Outcome.Passed("2 lines passed"), first.run(::reviewFile))
+    assertEquals(reviewFile.passed(2), first.run(router))
     assertTrue(file.delete())
-    assertEquals(Outcome.Passed("2 lines passed"), first.nextAttempt().run(::reviewFile))
+    assertEquals(reviewFile.passed(2), first.nextAttempt().run(router))
+  }
+
+  @Test
+  fun the_example_fails_if_a_child_has_failed_or_is_dead(@TempDir directory: File) = runBlocking {
+    for (text in listOf("one\n\nthree\n", "one\ncrash\n")) {
+      val outcome = reviewOf(directory.resolve("a.txt").apply { writeText(text) }).run(router)
+
+      assertTrue(outcome is Outcome.Failed && "did not pass" in outcome.summary.orEmpty(), "$outcome")
+    }
   }
 
   @Test
@@ -70,8 +93,8 @@ class StepsTest {
 
   @Test
   fun a_value_that_would_change_is_not_saved() = runBlocking {
-    for (value in listOf(Instant.EPOCH, Double.NaN, Review("a"))) {
-      val rejected = assertThrows<IllegalArgumentException> { job.step<Any>("export") { value } }
+    for (value in listOf(Instant.EPOCH, Double.NaN, ReviewLine("a"))) {
+      val rejected = assertThrows<InvalidStepException> { test.nextAttempt().claimed.step<Any>("export") { value } }
       assertTrue(rejected.message.orEmpty().startsWith("step export was not saved"), rejected.message)
     }
     assertEquals(Instant.EPOCH, job.step("export") { Instant.EPOCH })

@@ -23,7 +23,7 @@ class TypedExamplesTest {
   // tag::router
   data class CountLines(val path: String)
 
-  val countLines = JobType("files", CountLines::class, strict = true) { timeoutSeconds = 60 }.named("count-lines").returning(Int::class)
+  val countLines = JobType("files", CountLines::class) { timeoutSeconds = 60 }.named("count-lines").returning(Int::class)
 
   val router = Router {
     install { job, next -> measureTimedValue { next(job) }.also { println("${job.id} took ${it.duration}") }.value }
@@ -71,6 +71,20 @@ class TypedExamplesTest {
     assertEquals("reading missing.txt", job.log.trim())
   }
   // end::test
+
+  // tag::server
+  @Test
+  fun a_directory_is_retried() = runBlocking {
+    TestServer.start().use { server ->
+      val job = server.client.enqueue(countLines, CountLines("src"))
+
+      Worker(server.client, "test", router).runOne()
+
+      val after = server.client.getJob(job.jobId)
+      assertEquals("queued" to "handler_failed", after.state to after.lastError?.reason)
+    }
+  }
+  // end::server
 
   // tag::recording
   @Test

@@ -53,16 +53,16 @@ class TypedResultsTest {
   }
 
   @Test
-  fun a_result_that_would_not_arrive_as_sent_fails_the_attempt() = inTime {
+  fun a_result_that_would_not_arrive_as_sent_makes_the_job_dead() = inTime {
     val routers = mapOf(
       "would not arrive as sent" to Router { handle(orders.returning<Any>()) { 14 } },
       "there is no result" to Router { handleOutcome(orders.returning<Int>()) { Outcome.Passed("done") } },
     )
 
     for ((problem, router) in routers) {
-      val retry = TestJob(orders.request(Unit)).run(router) as Outcome.Retry
-      assertEquals("handler_failed", retry.reason)
-      assertTrue(problem in retry.message!!, retry.message)
+      val dead = TestJob(orders.request(Unit)).run(router) as Outcome.GiveUp
+      assertEquals("invalid_result", dead.reason)
+      assertTrue(problem in dead.message!!, dead.message)
     }
   }
 

@@ -1,6 +1,9 @@
 package dev.agwp.kotlin
 
 import dev.agwp.kotlin.models.Attestation
+import java.io.ByteArrayOutputStream
+import java.io.IOException
+import java.io.PrintStream
 import java.util.UUID
 import java.util.concurrent.CountDownLatch
 import java.util.concurrent.Executors
@@ -9,6 +12,7 @@ import kotlin.time.Duration
 import kotlin.time.Duration.Companion.hours
 import kotlin.time.Duration.Companion.milliseconds
 import kotlinx.coroutines.CompletableDeferred
+import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.NonCancellable
 import kotlinx.coroutines.asCoroutineDispatcher
 import kotlinx.coroutines.async
@@ -257,6 +261,49 @@ class WorkerTest {
     val outcome = aWorker { withContext(closed) { Outcome.Passed() } }.runOne()
 
     assertEquals("handler_failed", (outcome as Outcome.Retry).reason)
+  }
+
+  @Test
+  fun a_failure_is_reported_without_passwords_or_the_token() = inTime {
+    val jobId = aJob()
+
+    Worker(AgwpClient(SERVER, token = { "token-4242-secret" }), "w", listOf(queue)) {
+      throw IllegalStateException("cannot reach postgres://app:hunter2@db/shop", IOException("sent token-4242-secret"))
+    }.runOne()
+
+    val log = client.getJobLog(jobId).data!!.decodeToString()
+    assertEquals("java.lang.IllegalStateException: cannot reach postgres://app:***@db/shop", client.getJob(jobId).lastError?.message)
+    assertTrue("sent ***" in log && "hunter2" !in log && "4242-secret" !in log, log)
+  }
+
+  @Test
+  fun a_shutdown_renews_the_lease_of_a_blocking_handler_and_reports_its_outcome() = inTime {
+    val jobId = aJob()
+    val worker = Worker(client, "w", listOf(queue), leaseSeconds = 2, grace = Duration.ZERO) {
+      begun.complete(Unit)
+      Thread.sleep(3000)
+      Outcome.Passed()
+    }
+    launch(Dispatchers.IO) { worker.run() }
+    begun.await()
+
+    worker.shutdown()
+
+    assertEquals("succeeded" to 1L, client.getJob(jobId).run { state to attempts })
+  }
+
+  @Test
+  fun a_worker_that_stops_for_an_error_logs_it() = inTime {
+    val original = System.err
+    val captured = ByteArrayOutputStream()
+    System.setErr(PrintStream(captured, true))
+    try {
+      Stub(Stub.Answer(401)).use { stub -> runCatching { Worker(AgwpClient(stub.url), "denied", listOf(queue)) { Outcome.Passed() }.run() } }
+    } finally {
+      System.setErr(original)
+    }
+
+    assertEquals(1, "$captured".lines().count { "ERROR" in it && "worker denied stopped: " in it && "401" in it }, "$captured")
   }
 
   private suspend fun aJob() = client.enqueueJob(queue).jobId

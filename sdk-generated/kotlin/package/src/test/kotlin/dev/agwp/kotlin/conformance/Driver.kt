@@ -56,7 +56,7 @@ private class Driver(private val scope: CoroutineScope) {
     val handler = running[order.path("job_id").asText()]
     when (order["do"].asText()) {
       "start" -> start(order)
-      "finish", "postpone", "burn", "step", "children" -> handler?.orders?.trySend(order)
+      "finish", "postpone", "burn", "step", "children", "step_beside_children" -> handler?.orders?.trySend(order)
       "progress" -> handler?.job?.progress(order["percent"].asInt(), order.path("message").textValue())
       "log" -> handler?.job?.log?.print(order["text"].asText())
       "close" -> close().invokeOnCompletion { tell("closed") }

@@ -37,7 +37,9 @@ internal class UrgentTopic(name: String, val level: Int) : Topic(name)
 private val types = HashMap<Pair<String, Boolean>, JobType<Sample>>()
 
 internal suspend fun enqueueSample(order: JsonNode): Map<String, Any> {
-  val type = types.computeIfAbsent(order["queue"].asText() to order["strict"].asBoolean()) { JobType(it.first, Sample::class, strict = it.second) }
+  val type = types.computeIfAbsent(order["queue"].asText() to order["strict"].asBoolean()) { (queue, strict) ->
+    if (strict) JobType(queue, Sample::class) else JobType(queue, Sample::class, strict = false)
+  }
   return try {
     AgwpClient(order["server"].asText()).use { mapOf("job_id" to it.enqueue(type, sample(order["field"].asText(), order["value"].asText())).jobId) }
   } catch (rejected: IllegalArgumentException) {

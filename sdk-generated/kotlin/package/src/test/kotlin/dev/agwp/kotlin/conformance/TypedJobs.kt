@@ -78,8 +78,9 @@ internal fun serve(order: JsonNode) {
       val envelope = DsseEnvelope.sign(statement(passed = true, mapOf("output" to result)), SigningKey(File(script.key!!).readText()))
       signed.passed(result).copy(attestation = envelope.toAttestation())
     }
-    handle(jobType<Sample>(order["sample_queue"].asText(), strict = true)) { it.describe() }
+    handle(jobType<Sample>(order["sample_queue"].asText())) { it.describe() }
     handle(jobType<Script>(order["script_queue"].asText()), ClaimedJob::runScript)
+    order["wire_queue"]?.let { handleWireValues(it.asText()) }
   }
   val grace = order["grace_seconds"].asInt().seconds
   runBlocking { Worker(AgwpClient(order["server"].asText()), "typed", router, concurrency = 2, leaseSeconds = 3, grace = grace).runUntilSignal() }
@@ -99,6 +100,10 @@ private suspend fun ClaimedJob.runScript(script: Script): Any? =
     "return_failed" -> Outcome.Failed("found 2 problems")
     "raise_failed" -> throw JobFailedException("found 2 problems")
     "error" -> error("disk full")
+    "leak" -> error(script.key!!)
+    "huge" -> "x".repeat(300_000)
+    "nan" -> Double.NaN
+    "nul" -> "a\u0000b"
     "trace" -> withContext(Dispatchers.Default) { Span.current().spanContext.traceId }
     "wait" -> awaitFile(File(script.until!!))
     "attest" -> Outcome.Passed(attestation = DsseEnvelope.sign(statement(passed = true), SigningKey(File(script.key!!).readText())).toAttestation())
@@ -131,10 +136,11 @@ private suspend fun enqueueSum(client: AgwpClient, order: JsonNode): Map<String,
     "outbox" -> mapOf("row" to type.outboxJson(sum) { sequenceKey = "sums" })
 
     "idempotent" -> {
-      val idempotent = client.withIdempotentEnqueue()
       val request = type.request(sum)
-      mapOf("job_id" to idempotent.enqueueJob(request).jobId).also { idempotent.enqueueJobs(listOf(request, request)) }
+      mapOf("job_id" to client.enqueueJob(request).jobId).also { client.enqueueJobs(listOf(request, request)) }
     }
+
+    "unidentified" -> mapOf("job_id" to client.withIdempotentEnqueue(false).enqueue(type, sum).jobId)
 
     else -> mapOf("job_id" to client.enqueue(type, sum) { order["priority"]?.let { priority = it.asInt() } }.jobId)
   }
