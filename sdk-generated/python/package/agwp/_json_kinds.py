@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from enum import Enum
-from typing import Any
+from typing import Any, cast
 
 from pydantic_core import SchemaValidator, core_schema
 
@@ -85,7 +85,7 @@ class JsonKinds:
         return _ANY if schema.get("strict") is False or _accepts_numbers(kind, {**config, **schema}) else _SCALARS[kind]
 
     def _object(self, fields: Any, config: Mapping[str, Any]) -> Schema:
-        by_name: dict[str, Schema] = {field["name"]: field for field in fields} if isinstance(fields, list) else fields
+        by_name: dict[str, Schema] = {field["name"]: field for field in cast("list[Schema]", fields)} if isinstance(fields, list) else fields
         converted = {
             name: core_schema.typed_dict_field(
                 self._convert(field["schema"], config),
@@ -122,9 +122,8 @@ class JsonKinds:
         if kind == "arguments":
             return {**schema, "arguments_schema": [{**each, "schema": convert(each["schema"])} for each in schema["arguments_schema"]]}
         if kind == "definitions":
-            return core_schema.definitions_schema(
-                convert(schema["schema"]), [{**convert(each), "ref": each["ref"]} for each in schema["definitions"]]
-            )
+            definitions: list[Schema] = [{**convert(each), "ref": each["ref"]} for each in schema["definitions"]]
+            return core_schema.definitions_schema(convert(schema["schema"]), definitions)
         return core_schema.definition_reference_schema(schema["schema_ref"]) if kind == "definition-ref" else _ANY
 
 

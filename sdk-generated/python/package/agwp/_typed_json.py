@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import dataclasses
 import json
+from collections.abc import Iterable
 from functools import lru_cache
 from typing import Any, cast
 
@@ -28,6 +29,7 @@ def unset_nones(value: Any) -> Any:
     """Returns pydantic's ``exclude`` for the model fields that were never set and are None, so that ``model_fields_set`` survives decoding."""
     kind = type(cast(object, value))
     unset: dict[object, object] = {}
+    members: Iterable[tuple[object, object]]
     if kind in _SCALARS:
         return None
     if issubclass(kind, dict):
@@ -37,7 +39,7 @@ def unset_nones(value: Any) -> Any:
     elif issubclass(kind, RootModel):
         return unset_nones(value.root)
     elif issubclass(kind, BaseModel):
-        members = vars(value).items()
+        members = vars(cast(object, value)).items()
         unset = {name: True for name, member in members if member is None and name not in value.model_fields_set}
     elif dataclasses.is_dataclass(kind):
         members = [(field.name, getattr(value, field.name, None)) for field in dataclasses.fields(value)]

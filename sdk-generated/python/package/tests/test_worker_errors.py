@@ -64,10 +64,10 @@ class HandlerTest(unittest.TestCase):
             return agwp.Outcome.passed()
 
         job_id = a_job(self.client, self.queue)
-        with mock.patch("agwp._worker.threaded._RELEASE_WITHIN_SECONDS", 1.0), self.assertLogs("agwp") as logs:
-            with self.worker(handle, grace=0, lease_seconds=2) as worker:
-                threading.Thread(target=worker.run).start()
-                started.wait(15)
+        worker = self.worker(handle, grace=0, lease_seconds=2)
+        with mock.patch("agwp._worker.threaded._RELEASE_WITHIN_SECONDS", 1.0), self.assertLogs("agwp") as logs, worker:
+            threading.Thread(target=worker.run).start()
+            started.wait(15)
         self.assertEqual("passed", self.client.get_job(job_id).outcome)
         self.assertRegex(logs.output[0], f"is waiting for handlers .* job {job_id}$")
 
