@@ -5,6 +5,7 @@ mod sample;
 mod steps;
 mod typed;
 mod warnings;
+mod wire;
 
 use std::collections::HashMap;
 use std::io::Write;
@@ -102,12 +103,12 @@ fn tell(event: Value) {
 
 impl Driver {
     fn obey(&mut self, mut order: Order, line: &str) -> Result<(), BoxError> {
-        if matches!(order.what.as_str(), "step" | "children") {
+        if matches!(order.what.as_str(), "step" | "children" | "step_beside_children") {
             order.step = Some(serde_json::from_str(line)?);
         }
         match order.what.as_str() {
             "start" => self.start(&order)?,
-            "finish" | "postpone" | "progress" | "log" | "burn" | "step" | "children" => {
+            "finish" | "postpone" | "progress" | "log" | "burn" | "step" | "children" | "step_beside_children" => {
                 // The handler may have been stopped since the order was given.
                 if let Some(handler) = self.handlers.lock().unwrap().get(&order.job_id) {
                     handler.send(order).ok();
@@ -212,6 +213,7 @@ async fn until_finished(job: ClaimedJob, mut orders: mpsc::UnboundedReceiver<Ord
             "postpone" => return Ok(Outcome::postpone(Duration::from_secs(order.delay_seconds))),
             "burn" => burn(&job, order.until),
             "step" => order.step.ok_or("no step")?.step(&job).await,
+            "step_beside_children" => order.step.ok_or("no step")?.step_beside_children(&job, &order.until).await?,
             "children" => {
                 let command = order.step.ok_or("no step")?;
                 if let Err(waiting) = command.children(&job).await {

@@ -1,20 +1,24 @@
 //! The payload of the job type Sample of compat-tests/drivers.md.
 
-use agwp::{BoxError, Object, Timestamp};
+use agwp::{Base64, BoxError, Object, Timestamp};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 #[derive(Default, PartialEq, Serialize, Deserialize)]
-#[serde(default)]
 pub(crate) struct Sample {
     field: String,
     /// The number's text, as a decimal type would keep it.
     amount: Option<Object>,
     ratio: Option<f64>,
+    #[serde(default)]
     id: i64,
+    #[serde(default)]
     text: String,
+    #[serde(default)]
     time: Timestamp,
-    bytes: Vec<u8>,
+    #[serde(default)]
+    bytes: Base64,
+    #[serde(default)]
     untyped: Value,
     union: Option<Action>,
     #[serde(skip)]
@@ -37,7 +41,7 @@ impl Sample {
             "id" => sample.id = value.parse()?,
             "text" => sample.text = value,
             "time" => sample.time = Timestamp::from_millisecond(value.parse()?)?,
-            "bytes" => sample.bytes = value.into_bytes(),
+            "bytes" => sample.bytes = Base64(value.into_bytes()),
             "untyped" => sample.untyped = json!({"n": value.parse::<i64>()?}),
             "union" => sample.union = Some(Action::Unsubscribe { topic: value }),
             _ => sample.excluded = value,
@@ -51,7 +55,7 @@ impl Sample {
             "ratio" => format!("{:e}", self.ratio.ok_or("no ratio")?),
             "id" => self.id.to_string(),
             "time" => self.time.as_millisecond().to_string(),
-            "bytes" => String::from_utf8(self.bytes)?,
+            "bytes" => String::from_utf8(self.bytes.0)?,
             "untyped" => self.untyped["n"].to_string(),
             _ => self.text,
         })

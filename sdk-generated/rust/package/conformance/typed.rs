@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use crate::sample::Sample;
-use crate::tell;
+use crate::{tell, wire};
 
 const SUM: JobType<Sum> = JobType::new("sum").defaults(|job| job.priority(7).max_attempts(3));
 const SCRIPT: JobType<Script> = JobType::new("script");
@@ -30,7 +30,7 @@ struct Sum {
 }
 
 #[derive(PartialEq, Serialize, Deserialize)]
-struct Division {
+pub(crate) struct Division {
     quotient: i64,
     remainder: i64,
 }
@@ -59,7 +59,7 @@ pub(crate) enum Command {
     AwaitResult { server: String, queue: String, r#type: Named, job_id: String, timeout_seconds: u64 },
     Sign { statement: String, key: String },
     Verify { envelope: String, key: String },
-    Serve { server: String, sum_queue: String, script_queue: String, sample_queue: String, grace_seconds: f64 },
+    Serve { server: String, sum_queue: String, script_queue: String, sample_queue: String, wire_queue: Option<String>, grace_seconds: f64 },
 }
 
 impl Command {
@@ -75,8 +75,12 @@ impl Command {
             Self::EnqueueSum { queue, a, b, via, .. } if via.as_deref() == Some("outbox") => {
                 json!({"row": SUM.with_queue(queue).outbox_json(&Sum { a, b }, |job| job.sequence_key("sums"))?})
             }
+            Self::EnqueueSum { server, queue, a, b, via, .. } if via.as_deref() == Some("unidentified") => {
+                let client = Client::builder(server).idempotent_enqueue(false).build()?;
+                json!({"job_id": client.enqueue(&SUM.with_queue(queue), &Sum { a, b }).await?.job_id})
+            }
             Self::EnqueueSum { server, queue, a, b, via: Some(_), .. } => {
-                let client = Client::builder(server).idempotent_enqueue(true).build()?;
+                let client = Client::new(server)?;
                 let request = SUM.with_queue(queue).request(&Sum { a, b })?;
                 let job = client.enqueue_job(request.clone()).await?;
                 client.enqueue_jobs(agwp::models::EnqueueJobsRequest::new(vec![request.clone(), request])).await?;
@@ -91,7 +95,7 @@ impl Command {
                 json!({"job_id": job.job_id})
             }
             Self::EnqueueSample { server, queue, strict, field, value } => {
-                match (if strict { SAMPLE.strict() } else { SAMPLE }).with_queue(queue).request(&Sample::new(&field, value)?) {
+                match (if strict { SAMPLE.strict() } else { SAMPLE.lenient() }).with_queue(queue).request(&Sample::new(&field, value)?) {
                     Ok(request) => json!({"job_id": Client::new(server)?.enqueue_job(request).await?.job_id}),
                     Err(rejected) => json!({"rejected": rejected.to_string()}),
                 }
@@ -115,7 +119,7 @@ impl Command {
             }
             Self::Sign { statement, key } => json!({"envelope": Envelope::sign(statement, &SigningKey::from_pem(key)?).to_json()}),
             Self::Verify { envelope, key } => json!({"signed": Envelope::from_json(envelope)?.is_signed_by(&VerificationKey::from_pem(key)?)}),
-            Self::Serve { server, sum_queue, script_queue, sample_queue, grace_seconds } => {
+            Self::Serve { server, sum_queue, script_queue, sample_queue, wire_queue, grace_seconds } => {
                 let router = Router::new()
                     .middleware(agwp::middleware::opentelemetry)
                     .middleware(|job, next| bracket("outer", job, next))
@@ -124,11 +128,12 @@ impl Command {
                     .route_with_result(&QUOTIENT.with_queue(&sum_queue), quotient)
                     .route_with_result(&SIGNED.with_queue(&script_queue), signed)
                     .route(&SUM.with_queue(sum_queue), sum)
-                    .route(&SAMPLE.strict().with_queue(sample_queue), |_, sample: Sample| async move { sample.describe() })
+                    .route(&SAMPLE.with_queue(sample_queue), |_, sample: Sample| async move { sample.describe() })
                     .route(&SCRIPT.with_queue(script_queue), script);
+                let router = wire_queue.iter().fold(router, |router, queue| wire::routes(router, queue));
                 let worker = Worker::builder(&Client::new(server)?, "typed", router.queues()).concurrency(2).lease_seconds(3);
-                worker.grace(Duration::from_secs_f64(grace_seconds)).build()?.run_until_signal(router.handler()).await?;
-                std::process::exit(0)
+                let ended = worker.grace(Duration::from_secs_f64(grace_seconds)).build()?.run_until_signal(router.handler()).await;
+                std::process::exit(ended.is_err().into())
             }
         })
     }
@@ -180,6 +185,10 @@ async fn script(job: ClaimedJob, script: Script) -> Result<Outcome, BoxError> {
         "return_failed" => Ok(Outcome::failed("found 2 problems")),
         "raise_failed" => Err(Failed::new("found 2 problems").into()),
         "error" => Err("disk full".into()),
+        "huge" => "x".repeat(300_000).into_outcome(),
+        "nan" => f64::NAN.into_outcome(),
+        "nul" => "a\0b".into_outcome(),
+        "leak" => Err(script.key.ok_or("key is required")?.display().to_string().into()),
         "trace" => Context::current().span().span_context().trace_id().to_string().into_outcome(),
         "wait" => {
             let until = script.until.ok_or("until is required")?;

@@ -4,12 +4,12 @@ use agwp::{BoxError, ClaimedJob, Client, Failed, JobType, Next, Outcome, Router,
 use serde::Deserialize;
 use serde_json::json;
 
-#[derive(PartialEq, Deserialize)]
+#[derive(Deserialize)]
 struct Task {
     path: String,
 }
 
-const VALIDATE: JobType<Task> = JobType::new("validate").strict();
+const VALIDATE: JobType<Task> = JobType::new("validate").named("lines");
 
 async fn count_lines(_job: ClaimedJob, task: Task) -> Result<Verdict, BoxError> {
     let lines = tokio::fs::read_to_string(task.path).await?.lines().count();

@@ -67,7 +67,7 @@ impl Client {
             token: None,
             insecure_token: false,
             ca_file: None,
-            idempotent_enqueue: false,
+            idempotent_enqueue: true,
         }
     }
 
@@ -135,7 +135,7 @@ impl ClientBuilder {
     }
 
     /// Gives each enqueued job a random `request_id`, unless the job has one, and therefore retries an enqueue after a lost response.
-    /// Defaults to `false`.
+    /// Defaults to `true`.
     pub fn idempotent_enqueue(mut self, enabled: bool) -> Self {
         self.idempotent_enqueue = enabled;
         self

@@ -32,13 +32,17 @@ pub enum Error {
     /// A worker that requires fencing met a server that does not say it checks fencing tokens. The jobs it gave were handed back.
     /// Upgrade the servers, all of them, before the workers require it.
     UnfencedServer,
-    /// A worker closed, but handlers or their last calls had not ended 30 seconds after they were cancelled. Their leases will run out.
+    /// A worker stopped while an abandoned handler was still running, or its last requests had no response 30 seconds after its handlers had
+    /// ended. The leases of those jobs will expire.
     NotDrained,
     /// A [`FileLease`](crate::FileLease) was lost, so another holder may have had its paths. The string is the cause.
     LostLease(String),
     /// [`ClaimedJob::children`](crate::ClaimedJob::children) has released the claim until the children finish. This is not a failure; return it
     /// from the handler.
     WaitingForChildren,
+    /// A step's value cannot be stored or does not fit its type, or the children differ from the stored ones. The job becomes dead with the
+    /// reason `invalid_step` or `children_mismatch`, whatever the handler returns, and every later step of the attempt fails in the same way.
+    InvalidStep(String),
     /// The timeout of [`await_result`](crate::Client::await_result) passed before the job finished.
     Unfinished(Box<Job>),
     /// The awaited job has no result because it failed, is dead or was cancelled.
@@ -181,7 +185,7 @@ impl fmt::Display for Error {
         to.write_str(match self {
             Self::Refused(refusal) | Self::AccessRefused(refusal) | Self::LostClaim(refusal) => &refusal.detail,
             Self::NoAnswer(none) => &none.detail,
-            Self::Invalid(detail) | Self::InvalidResult(_, detail) => detail,
+            Self::Invalid(detail) | Self::InvalidStep(detail) | Self::InvalidResult(_, detail) => detail,
             Self::Unfinished(job) => return write!(to, "job {} has not finished", job.job_id),
             Self::NotPassed(job) => return write_not_passed(to, job),
             Self::IgnoredFields(ignored) => return write!(to, "{ignored}"),
@@ -191,7 +195,7 @@ impl fmt::Display for Error {
                 "the server does not say that it checks fencing tokens (fencing_enforced); \
                  what it gave was handed back. Upgrade the server, or work without require_fencing"
             }
-            Self::NotDrained => "handlers or their last calls did not end within 30s after they were cancelled; their leases will run out",
+            Self::NotDrained => "an abandoned handler is still running, or a last request had no response within 30s; the leases will expire",
         })
     }
 }
@@ -239,4 +243,11 @@ pub(crate) fn in_range<N: PartialOrd + fmt::Display>(name: &str, value: N, range
         return Ok(());
     }
     Err(Error::Invalid(format!("{name} must be {}..{}, got {value}", range.start(), range.end())))
+}
+
+pub(crate) fn check_name(what: &str, name: &str, signs: &str) -> Result<(), Error> {
+    if (1..=128).contains(&name.len()) && name.chars().all(|each| each.is_ascii_alphanumeric() || each != ' ' && signs.contains(each)) {
+        return Ok(());
+    }
+    Err(Error::Invalid(format!("{what} must be 1..128 characters of A-Z a-z 0-9 {signs}, got {name:?}")))
 }

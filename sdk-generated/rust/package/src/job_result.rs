@@ -8,7 +8,7 @@ use std::ops::Deref;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::{JobType, Object};
+use crate::{JobType, Object, decode};
 
 /// A [`JobType`] whose jobs have a result of type `R`. It dereferences to the job type, so its jobs are enqueued in the same way.
 ///
@@ -54,10 +54,10 @@ pub(crate) fn encode(value: &impl Serialize) -> serde_json::Result<Option<Object
 
 /// Reverses [`encode`]. If `R` accepts both `{"value": 1}` and `1`, the object wins; the worker rejects a value that this would change.
 pub(crate) fn decode<R: DeserializeOwned>(result: Option<&Object>) -> serde_json::Result<R> {
-    let Some(result) = result else { return serde_json::from_str("null") };
-    result.parse().or_else(|why| {
+    let Some(result) = result else { return decode::from_str("result", "null") };
+    decode::from_str("result", result.as_str()).or_else(|why| {
         let members: BTreeMap<String, Object> = result.parse()?;
-        members.get("value").filter(|_| members.len() == 1).ok_or(why)?.parse()
+        decode::from_str("result.value", members.get("value").filter(|_| members.len() == 1).ok_or(why)?.as_str())
     })
 }
 

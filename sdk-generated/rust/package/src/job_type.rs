@@ -9,22 +9,23 @@ use serde::de::DeserializeOwned;
 
 use crate::models::{EnqueueJobRequest, Job};
 use crate::round_trip::{self, Comparison};
-use crate::{Client, Error, Object};
+use crate::{Client, Error, Object, server_limits};
 
 /// A queue, an optional name, the payload type `P` and the default fields of its jobs. Producers and workers share one definition:
 ///
 /// ```
 /// # use agwp::JobType;
-/// # #[derive(PartialEq, serde::Deserialize)]
+/// # #[derive(serde::Deserialize)]
 /// # struct Email {}
-/// const SEND_EMAIL: JobType<Email> = JobType::new("emails").named("send").strict().defaults(|job| job.priority(7).max_attempts(3));
+/// const SEND_EMAIL: JobType<Email> = JobType::new("emails").named("send").defaults(|job| job.priority(7).max_attempts(3));
 /// ```
 pub struct JobType<P> {
     queue: Cow<'static, str>,
     name: Option<&'static str>,
     pub(crate) declares_result: bool,
     defaults: fn(EnqueueJobRequest) -> EnqueueJobRequest,
-    pub(crate) strict: Option<Comparison<P>>,
+    comparison: Option<Comparison<P>>,
+    pub(crate) lenient: bool,
     payload: PhantomData<fn(P) -> P>,
 }
 
@@ -32,7 +33,15 @@ impl<P> JobType<P> {
     /// Defines a job type without defaults. A queue name has 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
     #[must_use]
     pub const fn new(queue: &'static str) -> Self {
-        Self { queue: Cow::Borrowed(queue), name: None, declares_result: false, defaults: |request| request, strict: None, payload: PhantomData }
+        Self {
+            queue: Cow::Borrowed(queue),
+            name: None,
+            declares_result: false,
+            defaults: |request| request,
+            comparison: None,
+            lenient: false,
+            payload: PhantomData,
+        }
     }
 
     /// Sets the name, which becomes the `type` of each job, so that several job types can share a queue.
@@ -59,16 +68,24 @@ impl<P> JobType<P> {
         self
     }
 
-    /// Rejects a payload that does not decode to an equal value, such as one with a skipped field or an infinite float.
+    /// Decodes each payload before it is enqueued, and rejects one that is not equal, such as one with a skipped field or an ambiguous untagged enum.
     ///
-    /// Without this option, a payload is not decoded when it is enqueued, and only the first value that would become `null` causes a warning. A
-    /// [`TestJob`](crate::testing::TestJob) that runs the handler of a strict type is strict too.
+    /// Without the bounds of this method, a job type rejects only the values that would become `null`: non-finite floats and `Some(None)`.
     #[must_use]
     pub const fn strict(mut self) -> Self
     where
         P: DeserializeOwned + PartialEq,
     {
-        self.strict = Some(round_trip::decodes_to::<P>);
+        self.comparison = Some(round_trip::decodes_to::<P>);
+        self.lenient = false;
+        self
+    }
+
+    /// Enqueues a payload that would not arrive as sent, with one warning for the job type. A [`TestJob`](crate::testing::TestJob) that runs the
+    /// handler of a lenient type is lenient too.
+    #[must_use]
+    pub const fn lenient(mut self) -> Self {
+        self.lenient = true;
         self
     }
 
@@ -96,15 +113,15 @@ impl<P: Serialize> JobType<P> {
     ///
     /// # Errors
     ///
-    /// [`Error::Invalid`] if the payload does not serialize to a JSON object, if the type is [`strict`](Self::strict) and the payload would not
-    /// arrive as sent, or if the defaults set `type`.
+    /// [`Error::Invalid`] if the payload does not serialize to a JSON object, if the payload would not arrive as sent and the type is not
+    /// [`lenient`](Self::lenient), or if the defaults set `type`.
     pub fn request(&self, payload: &P) -> Result<EnqueueJobRequest, Error> {
         let invalid = |why: &dyn fmt::Display| Error::Invalid(format!("the payload for {} must serialize to a JSON object: {why}", self.queue));
         let json = Object::new(payload).map_err(|why| invalid(&why))?;
         if !json.as_str().starts_with('{') {
             return Err(invalid(&"use a map or a struct with named fields"));
         }
-        round_trip::check("payload", self.queue(), payload, &json, self.strict)?;
+        round_trip::check_payload(self.queue(), payload, &json, self.comparison, self.lenient)?;
         let request = customize(EnqueueJobRequest::new(self.queue()), self.defaults)?;
         Ok(EnqueueJobRequest { r#type: self.name.map(String::from), ..request.payload(json) })
     }
@@ -114,9 +131,11 @@ impl<P: Serialize> JobType<P> {
     ///
     /// # Errors
     ///
-    /// Those of [`request`](Self::request), and [`Error::Invalid`] if `overrides` changes `type`.
+    /// Those of [`request`](Self::request), and [`Error::Invalid`] if `overrides` changes `type` or the server would reject the payload,
+    /// the queue, a key or a label. Roll the transaction back then.
     pub fn outbox_json(&self, payload: &P, overrides: impl FnOnce(EnqueueJobRequest) -> EnqueueJobRequest) -> Result<String, Error> {
         let request = customize(self.request(payload)?, overrides)?;
+        server_limits::check_request(&request)?;
         serde_json::to_string(&request).map_err(|why| Error::Invalid(format!("the request is not JSON: {why}")))
     }
 }

@@ -30,9 +30,9 @@ impl Object {
     ///
     /// # Errors
     ///
-    /// When it is not what the type asks for.
+    /// When it is not what the type asks for. The message names the path and the expected type, never the value.
     pub fn parse<'a, T: Deserialize<'a>>(&'a self) -> serde_json::Result<T> {
-        serde_json::from_str(self.as_str())
+        crate::decode::from_str("object", self.as_str())
     }
 
     /// The JSON text.

@@ -9,27 +9,32 @@ use std::sync::{Mutex, PoisonError};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::{Error, Object};
+use crate::{Error, Object, decode};
 
-/// Decodes JSON and returns whether the result equals the value. Only a strict job type has the bounds for that.
-pub(crate) type Comparison<T> = fn(&T, &Object) -> serde_json::Result<bool>;
+/// Decodes JSON and returns whether the result equals the value. The string is the root of the paths in errors.
+pub(crate) type Comparison<T> = fn(&str, &T, &Object) -> serde_json::Result<bool>;
 
-/// The fields, queues and types that have had their warning. A job type is usually a constant, so it cannot remember that itself.
-static WARNED: Mutex<BTreeSet<(&str, String, &str)>> = Mutex::new(BTreeSet::new());
+/// The queues and types that have had their warning. A job type is usually a constant, so it cannot remember that itself.
+static WARNED: Mutex<BTreeSet<(String, &str)>> = Mutex::new(BTreeSet::new());
 
-pub(crate) fn decodes_to<T: DeserializeOwned + PartialEq>(sent: &T, json: &Object) -> serde_json::Result<bool> {
-    Ok(json.parse::<T>()? == *sent)
+pub(crate) fn decodes_to<T: DeserializeOwned + PartialEq>(field: &str, sent: &T, json: &Object) -> serde_json::Result<bool> {
+    Ok(decode::from_str::<T>(field, json.as_str())? == *sent)
 }
 
-/// Checks a value in one field of a queue's jobs, such as `payload`. A difference is an error if the job type is strict, and otherwise causes one
-/// warning.
-pub(crate) fn check<T: Serialize>(field: &'static str, queue: &str, sent: &T, json: &Object, strict: Option<Comparison<T>>) -> Result<(), Error> {
-    let Some(difference) = difference(field, sent, json, strict) else { return Ok(()) };
-    let problem = format!("the {field} for queue {queue} would not arrive as sent: {difference}");
-    if strict.is_some() {
+/// A difference is an error, or one warning if the job type is lenient.
+pub(crate) fn check_payload<T: Serialize>(
+    queue: &str,
+    sent: &T,
+    json: &Object,
+    comparison: Option<Comparison<T>>,
+    lenient: bool,
+) -> Result<(), Error> {
+    let Some(difference) = difference("payload", sent, json, comparison) else { return Ok(()) };
+    let problem = format!("the payload for queue {queue} would not arrive as sent: {difference}");
+    if !lenient {
         return Err(Error::Invalid(problem));
     }
-    let is_first = WARNED.lock().unwrap_or_else(PoisonError::into_inner).insert((field, queue.to_owned(), type_name::<T>()));
+    let is_first = WARNED.lock().unwrap_or_else(PoisonError::into_inner).insert((queue.to_owned(), type_name::<T>()));
     if is_first {
         tracing::warn!("{problem}; a strict job type would reject it");
     }
@@ -37,13 +42,18 @@ pub(crate) fn check<T: Serialize>(field: &'static str, queue: &str, sent: &T, js
 }
 
 /// Describes how the value would change on its way, if it would.
-pub(crate) fn difference<T: Serialize>(field: &str, sent: &T, json: &Object, strict: Option<Comparison<T>>) -> Option<String> {
-    describe(field, sent, strict.map(|decodes_to| decodes_to(sent, json)))
+pub(crate) fn difference<T: Serialize>(field: &str, sent: &T, json: &Object, comparison: Option<Comparison<T>>) -> Option<String> {
+    describe(field, sent, comparison.map(|decodes_to| decodes_to(field, sent, json)))
+}
+
+/// Describes the first non-finite float, for a value that has no declared type to arrive in.
+pub(crate) fn non_finite(field: &str, sent: &impl Serialize) -> Option<String> {
+    nulls::find::<false>(sent).map(|lost| format!("{field}{lost}"))
 }
 
 /// Like [`difference`], for a caller that has already decoded the value and compared it.
 pub(crate) fn describe(field: &str, sent: &impl Serialize, is_equal: Option<serde_json::Result<bool>>) -> Option<String> {
-    let lost = || nulls::find(sent).map(|lost| format!("{field}{lost}"));
+    let lost = || nulls::find::<true>(sent).map(|lost| format!("{field}{lost}"));
     // A type's own Deserialize may restore what looks lost, so the comparison decides if there is one.
     match is_equal {
         None => lost(),

@@ -1,15 +1,12 @@
 use std::fmt;
-use std::future::poll_fn;
-use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
-use std::pin::pin;
 use std::sync::{Arc, Mutex, PoisonError};
-use std::task::Poll;
 
 use futures_core::future::BoxFuture;
 use hyper::header::HeaderValue;
 
 use crate::BoxError;
+use crate::worker::catching_panic;
 
 const FORM: &str = "a token must be characters of A-Z a-z 0-9 . _ ~ + / - with = at its end";
 
@@ -39,12 +36,9 @@ impl Token {
                 }
             }
             Self::Source(source) => {
-                let mut asked = pin!(async { source().await });
                 // A panic would end the task that asks, which may be the one that keeps claims.
-                let token = poll_fn(|task| {
-                    catch_unwind(AssertUnwindSafe(|| asked.as_mut().poll(task))).unwrap_or_else(|_| Poll::Ready(Err("it panicked".into())))
-                });
-                let token = token.await.map_err(|why| NoToken("the source of the token failed".into(), Some(why)))?;
+                let token = catching_panic(async { source().await }).await.unwrap_or_else(|_| Err("it panicked".into()));
+                let token = token.map_err(|why| NoToken("the source of the token failed".into(), Some(why)))?;
                 // That of a file ends with its line.
                 bearer(token.trim()).map_err(|form| NoToken(format!("the source of the token gave none: {form}"), None))
             }

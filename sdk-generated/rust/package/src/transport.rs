@@ -1,12 +1,12 @@
 //! Carries calls: typed errors, and repeats where they are safe.
 
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use std::{fmt, io};
 
 use http_body_util::{BodyExt, Full};
 use hyper::body::Bytes;
-use hyper::header::{ACCEPT, AUTHORIZATION, CONTENT_LENGTH, CONTENT_TYPE, USER_AGENT};
+use hyper::header::{ACCEPT, AUTHORIZATION, CONTENT_LENGTH, CONTENT_TYPE, HeaderValue, USER_AGENT};
 use hyper::{Method, Request, Response, StatusCode, Uri};
 use hyper_rustls::HttpsConnector;
 use hyper_util::client::legacy::connect::HttpConnector;
@@ -20,7 +20,8 @@ use crate::error::causes;
 use crate::message::random;
 use crate::server_support::{ServerSupport, too_old};
 use crate::token::{NoToken, Token};
-use crate::{BoxError, Code, Error, Reason, Refusal, VERSION, ignored_fields, trust};
+use crate::worker::lock;
+use crate::{BoxError, Code, Error, Reason, Refusal, VERSION, ignored_fields, mask, trust};
 
 const FIRST_PAUSE: Duration = Duration::from_millis(100);
 const PAUSE_MAX: Duration = Duration::from_secs(10);
@@ -37,6 +38,8 @@ type Responder = Arc<dyn Fn(&Call) -> Result<Bytes, Error> + Send + Sync>;
 pub(crate) struct Transport {
     server: String,
     token: Option<Token>,
+    /// The header of the latest request, whose token is masked in messages.
+    authorization: Arc<Mutex<Option<HeaderValue>>>,
     connector: HttpsConnector<HttpConnector>,
     pool: Pool<HttpsConnector<HttpConnector>, Full<Bytes>>,
     responder: Option<Responder>,
@@ -72,7 +75,13 @@ impl Transport {
 
     pub(crate) fn with_own_connections(&self) -> Self {
         let fresh = Self::on(self.server.clone(), self.token.clone(), self.connector.clone());
-        Self { responder: self.responder.clone(), support: Arc::clone(&self.support), ..fresh }
+        Self { responder: self.responder.clone(), support: Arc::clone(&self.support), authorization: Arc::clone(&self.authorization), ..fresh }
+    }
+
+    /// Masks the current token and the passwords in URLs.
+    pub(crate) fn mask(&self, text: &str) -> String {
+        let header = lock(&self.authorization).clone();
+        mask::secrets(text, header.as_ref().and_then(|header| header.to_str().ok()?.strip_prefix("Bearer ")))
     }
 
     /// Returns a transport that passes each valid call to the responder, and never connects.
@@ -82,7 +91,7 @@ impl Transport {
 
     fn on(server: String, token: Option<Token>, connector: HttpsConnector<HttpConnector>) -> Self {
         let pool = Pool::builder(TokioExecutor::new()).pool_timer(TokioTimer::new()).build(connector.clone());
-        Self { server, token, connector, pool, responder: None, support: Arc::default() }
+        Self { server, token, authorization: Arc::default(), connector, pool, responder: None, support: Arc::default() }
     }
 
     /// Answers the body of a success.
@@ -148,6 +157,7 @@ impl Transport {
                 error: Error::no_token(format!("no response from {}: {why}", self.server), of_source),
                 fate: Fate::Final,
             })?;
+            *lock(&self.authorization) = Some(header.clone());
             request = request.header(AUTHORIZATION, header);
         }
         let request = request.body(Full::new(call.body.clone().unwrap_or_default())).expect("the address and the headers are checked");

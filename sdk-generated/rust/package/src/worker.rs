@@ -1,5 +1,6 @@
 //! The worker as its user sees it. Handlers run on the user's runtime; all that keeps their claims runs on a thread of its own (ADR-0054).
 
+mod children;
 mod claim;
 mod heartbeats;
 mod log;
@@ -7,7 +8,7 @@ mod outcome;
 mod pipeline;
 mod reports;
 mod router;
-mod server_limits;
+mod running_steps;
 mod session;
 mod shared;
 mod signals;
@@ -20,8 +21,11 @@ mod typed_outcome;
 mod watchdog;
 
 use std::fmt;
+use std::future::poll_fn;
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::pin::pin;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::task::Poll;
 use std::time::Duration;
 
 use futures_util::FutureExt;
@@ -36,7 +40,7 @@ pub use self::router::{Next, Router};
 use self::session::{Handler, Phase, Session};
 pub use self::typed::{Failed, IntoOutcome};
 pub use self::typed_outcome::TypedOutcome;
-use crate::error::{causes, in_range};
+use crate::error::{causes, check_name, in_range};
 use crate::models::Job;
 use crate::{BoxError, Client, Error};
 
@@ -127,6 +131,7 @@ impl Worker {
     }
 
     /// Claims and works until `stop` is ready, then closes: claims no more, gives its handlers the grace, cancels them and hands their claims back.
+    /// It waits without a limit for work that blocks its thread or holds a [`ClaimedJob`], and renews those leases.
     /// When this future is dropped the same happens without a grace, and with nobody waiting for it, if the runtime goes on or is dropped.
     /// `stop` counts from when this future is next polled, which an `on_event` that blocks puts off: until then a report may claim a next job.
     ///
@@ -136,7 +141,8 @@ impl Worker {
     ///
     /// It closes by itself when the server refuses the claims ([`Error::Refused`]) or the token ([`Error::AccessRefused`]), and with
     /// [`Error::UnfencedServer`] when fencing is required and the server does not check it. A server that cannot be reached is waited for.
-    /// [`Error::NotDrained`] says that handlers did not stop, or that calls got no answer; such an outcome is told as [`Event::Unknown`].
+    /// [`Error::NotDrained`] means that an abandoned handler is still running, or that a report had no response; such an outcome causes an
+    /// [`Event::Unknown`]. Every error is also logged.
     ///
     /// # Panics
     ///
@@ -183,8 +189,12 @@ where
         let work = async move {
             // Handlers that block follow each other without a gap, and tokio would look at signals and timers only after dozens of them.
             tokio::task::yield_now().await;
+            let claim = Arc::clone(job.claim());
             // Called within the task: what it does before its future is the handler's too.
-            let ended = handler(job).await.map_err(Into::into);
+            let ended = catching_panic(async { handler(job).await.map_err(Into::into) }).await;
+            // A step in another task must be saved before the claim ends.
+            claim.steps.running.until_finished().await;
+            let ended = ended.unwrap_or_else(|panic| resume_unwind(panic));
             if ended.is_err() {
                 // A runtime that is shutting down has cancelled what the handler awaited, which is no fault of the job. It cancels this too.
                 tokio::task::yield_now().await;
@@ -193,6 +203,12 @@ where
         };
         runtime.spawn(stack_trace::LOG.scope(log, work).instrument(span))
     })
+}
+
+pub(crate) async fn catching_panic<T>(work: impl Future<Output = T>) -> std::thread::Result<T> {
+    let mut work = pin!(work);
+    poll_fn(|task| catch_unwind(AssertUnwindSafe(|| work.as_mut().poll(task))).map_or_else(|panic| Poll::Ready(Err(panic)), |poll| poll.map(Ok)))
+        .await
 }
 
 /// Down to an error of this crate, whose text has all that its causes would add.
@@ -265,7 +281,7 @@ impl WorkerBuilder {
     /// How many handlers may keep running without a slot. 0..1000. Defaults to 0.
     ///
     /// A handler is abandoned if it still blocks its thread 5 seconds after its job timed out or its claim was lost. It keeps that thread of your
-    /// runtime, and shutdown does not wait for it.
+    /// runtime. Shutdown does not wait for it, and ends with [`Error::NotDrained`] if it is still running.
     pub fn max_abandoned_handlers(mut self, handlers: u32) -> Self {
         self.options.max_abandoned_handlers = handlers;
         self
@@ -325,13 +341,6 @@ impl WorkerBuilder {
         in_range("max_abandoned_handlers", options.max_abandoned_handlers, 0..=1_000)?;
         Ok(Worker(self))
     }
-}
-
-fn check_name(what: &str, name: &str, signs: &str) -> Result<(), Error> {
-    if (1..=128).contains(&name.len()) && name.chars().all(|each| each.is_ascii_alphanumeric() || each != ' ' && signs.contains(each)) {
-        return Ok(());
-    }
-    Err(Error::Invalid(format!("{what} must be 1..128 characters of A-Z a-z 0-9 {signs}, got {name:?}")))
 }
 
 /// No lock of the worker is held while code of its user runs, so none is poisoned in the middle of a change.

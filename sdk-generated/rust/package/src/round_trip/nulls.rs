@@ -4,9 +4,9 @@ use std::fmt::{self, Display};
 
 use serde::ser::{self, Serialize, Serializer};
 
-/// Returns the path of the first such value and what happens to it.
-pub(super) fn find(value: &impl Serialize) -> Option<String> {
-    value.serialize(Finder::default()).err().map(|lost| lost.0)
+/// Returns the path of the first such value and what happens to it. Without `OPTIONS`, it finds only floats.
+pub(super) fn find<const OPTIONS: bool>(value: &impl Serialize) -> Option<String> {
+    value.serialize(Finder::<OPTIONS>::default()).err().map(|lost| lost.0)
 }
 
 #[derive(Debug)]
@@ -14,12 +14,12 @@ struct Lost(String);
 
 /// Its result is whether the value is a null.
 #[derive(Default)]
-struct Finder {
+struct Finder<const OPTIONS: bool> {
     index: usize,
     key: String,
 }
 
-impl Finder {
+impl<const OPTIONS: bool> Finder<OPTIONS> {
     fn float(value: f64) -> Result<bool, Lost> {
         if value.is_finite() { Ok(false) } else { Err(Lost(format!(" would arrive as null instead of {value}"))) }
     }
@@ -44,7 +44,7 @@ macro_rules! constant {
     };
 }
 
-impl Serializer for Finder {
+impl<const OPTIONS: bool> Serializer for Finder<OPTIONS> {
     type Ok = bool;
     type Error = Lost;
     type SerializeSeq = Self;
@@ -78,7 +78,7 @@ impl Serializer for Finder {
     }
 
     fn serialize_some<T: Serialize + ?Sized>(self, value: &T) -> Result<bool, Lost> {
-        if value.serialize(self)? { Err(Lost(" would arrive as None instead of Some".to_owned())) } else { Ok(false) }
+        if value.serialize(self)? && OPTIONS { Err(Lost(" would arrive as None instead of Some".to_owned())) } else { Ok(false) }
     }
 
     fn serialize_newtype_struct<T: Serialize + ?Sized>(self, _: &'static str, value: &T) -> Result<bool, Lost> {
@@ -93,7 +93,7 @@ impl Serializer for Finder {
 /// Implements a trait for the parts of a compound value.
 macro_rules! compound {
     ($name:ident { $($methods:tt)* }) => {
-        impl ser::$name for Finder {
+        impl<const OPTIONS: bool> ser::$name for Finder<OPTIONS> {
             type Ok = bool;
             type Error = Lost;
 

@@ -12,7 +12,7 @@ use crate::call::Call;
 use crate::enqueueing::Enqueue;
 use crate::models::{EnqueueJobRequest, EnqueueJobsRequest, Job, JobState};
 use crate::worker::lock;
-use crate::{Client, Error, JobType, Object};
+use crate::{Client, Error, JobType, Object, decode};
 
 /// Records the jobs that your code enqueues, without a server. It dereferences to a [`Client`], and its clones share one recording.
 ///
@@ -30,7 +30,7 @@ impl RecordingClient {
     pub fn new() -> Self {
         let requests = Arc::default();
         let recording = Arc::clone(&requests);
-        let mut client = Client::new("http://recording.invalid").expect("the URL and the default options are valid");
+        let mut client = Client::builder("http://recording.invalid").idempotent_enqueue(false).build().expect("the URL and the options are valid");
         client.transport = Arc::new(client.transport.in_memory(Arc::new(move |call| record(call, &recording))));
         Self { client, requests }
     }
@@ -56,7 +56,7 @@ impl RecordingClient {
         self.requests()
             .iter()
             .filter(|request| request.queue == job_type.queue() && request.r#type.as_deref() == job_type.name())
-            .map(|request| serde_json::from_str(request.payload.as_ref().map_or("{}", Object::as_str)))
+            .map(|request| decode::from_str("payload", request.payload.as_ref().map_or("{}", Object::as_str)))
             .collect()
     }
 

@@ -8,16 +8,17 @@ use tokio::time::{Instant, sleep_until};
 
 use super::lock;
 use super::log::{Log, LogWriter};
-use super::outcome::{TEXT_CHARS_MAX, cut, unless_empty};
+use super::outcome::{Outcome, cut, unless_empty};
 use super::steps::{StepStore, Steps};
 use crate::error::in_range;
 use crate::models::{HeartbeatJobRequest, Job};
-use crate::{Code, Error, Reason, Refusal};
+use crate::server_limits::TEXT_CHARS_MAX;
+use crate::{Code, Error, Object, Reason, Refusal, decode, mask};
 
 /// A job that this worker holds. A clone is cheap.
 ///
 /// Give one to work that goes on when the handler is dropped, such as that of `spawn_blocking`: it can ask [`is_cancelled`](Self::is_cancelled)
-/// then, and a worker that closes keeps the claim until the last clone is gone, 30 seconds at most.
+/// then, and a worker that closes keeps the claim until the last clone is gone, without a limit.
 #[derive(Clone, Debug)]
 pub struct ClaimedJob {
     claim: Arc<Claim>,
@@ -54,9 +55,9 @@ impl ClaimedJob {
     ///
     /// # Errors
     ///
-    /// When it is not what the type asks for. No later attempt will read it either: consider [`Outcome::dead`](crate::Outcome::dead).
+    /// When it is not what the type asks for. No later attempt will read it either: consider [`Outcome::dead`].
     pub fn payload<'a, T: Deserialize<'a>>(&'a self) -> serde_json::Result<T> {
-        self.job().payload.as_ref().map_or_else(|| serde_json::from_str("{}"), |payload| payload.parse())
+        decode::from_str("payload", self.job().payload.as_ref().map_or("{}", Object::as_str))
     }
 
     /// Which claim of the job this is, counted from 1.
@@ -118,12 +119,12 @@ impl ClaimedJob {
         why.expect("the claim, which this holds, keeps the sender")
     }
 
-    pub(super) fn claim(&self) -> &Claim {
+    pub(super) fn claim(&self) -> &Arc<Claim> {
         &self.claim
     }
 
-    pub(super) fn set_type_strict(&self, strict: bool) {
-        self.claim.type_strict.store(strict, Ordering::SeqCst);
+    pub(super) fn set_type_lenient(&self, lenient: bool) {
+        self.claim.type_lenient.store(lenient, Ordering::SeqCst);
     }
 }
 
@@ -136,8 +137,8 @@ pub(super) struct Claim {
     pub(super) steps: Steps,
     /// Whether the handler has seen its cancellation through a [`ClaimedJob`].
     pub(super) observed: AtomicBool,
-    /// Whether a router has passed the job to the handler of a strict job type.
-    pub(super) type_strict: AtomicBool,
+    /// Whether a router has passed the job to the handler of a lenient job type.
+    pub(super) type_lenient: AtomicBool,
     deadline: Option<Instant>,
     cancellation: watch::Sender<Option<Cancellation>>,
     now: Mutex<Now>,
@@ -169,7 +170,7 @@ impl Claim {
             log: Log::default(),
             steps: Steps::new(store, label),
             observed: false.into(),
-            type_strict: false.into(),
+            type_lenient: false.into(),
             deadline,
             cancellation: watch::Sender::new(None),
             now: Mutex::new(now),
@@ -225,6 +226,24 @@ impl Claim {
     /// Waits until the claim is lost or its work is cancelled.
     pub(super) async fn cancelled(&self) {
         self.cancellation.subscribe().wait_for(Option::is_some).await.ok();
+    }
+
+    /// Waits until the claim is lost or released for children.
+    pub(super) async fn lost(&self) {
+        self.cancellation.subscribe().wait_for(|why| why.is_some_and(|why| why != Cancellation::WorkerClosed)).await.ok();
+    }
+
+    /// Returns what to report for the handler's outcome. A fatal step error overrides it.
+    pub(super) fn final_outcome(&self, outcome: Outcome) -> Outcome {
+        self.steps.fatal_outcome().unwrap_or(outcome).storable(|text| self.mask(text))
+    }
+
+    /// Masks the worker's token and the passwords in URLs.
+    pub(super) fn mask(&self, text: &str) -> String {
+        match &self.steps.store {
+            StepStore::Server(client) => client.transport.mask(text),
+            StepStore::Memory(_) => mask::secrets(text, None),
+        }
     }
 
     pub(super) fn is_lost(&self) -> bool {

@@ -1,16 +1,17 @@
 use std::time::Duration;
 
 use crate::models::{Attestation, CompleteJobRequest, FailJobRequest, JobOutcome};
+use crate::server_limits::{self, TEXT_CHARS_MAX};
 use crate::{Error, Object};
 
-/// The longest summary or message that the contract takes, in characters.
-pub(super) const TEXT_CHARS_MAX: usize = 4096;
+pub(super) const INVALID_RESULT: &str = "invalid_result";
 const POSTPONE_MAX: Duration = Duration::from_secs(30 * 86_400);
 
 /// How an attempt ended: with a verdict, which completes the job, or without one, which fails the attempt or postpones the job.
 ///
 /// A summary and a message are for people, at most 4096 characters, and may be empty. A reason is a word for programs, 1 to 256 characters. An
-/// outcome that the server refuses fails the attempt with the reason `outcome_refused`, and after [`dead`](Self::dead) the job.
+/// outcome that the server rejects makes the job dead with the reason `outcome_refused`, except that a rejected [`retry`](Self::retry) is still
+/// retried. A result that cannot be stored makes the job dead with the reason `invalid_result`.
 #[derive(Clone, Debug, PartialEq)]
 #[must_use = "a handler returns its outcome"]
 pub struct Outcome(pub(super) Report);
@@ -116,7 +117,23 @@ impl Outcome {
     /// What is reported in its place when the server has refused it.
     pub(super) fn refused(&self, error: &Error) -> Self {
         let why = format!("the outcome was refused: {error}");
-        if self.is_dead() { Self::dead("outcome_refused", cut(&why)) } else { Self::retry("outcome_refused", cut(&why)) }
+        let is_about_result = error.refusal().is_some_and(|refusal| refusal.field_errors.iter().any(|error| error.field.ends_with("result")));
+        let reason = if is_about_result { INVALID_RESULT } else { "outcome_refused" };
+        if self.is_retry() { Self::retry(reason, cut(&why)) } else { Self::fatal(reason, &why) }
+    }
+
+    /// A dead outcome whose message the server accepts.
+    pub(super) fn fatal(reason: &str, message: &str) -> Self {
+        Self::dead(reason, cut(&message.replace('\0', "\u{fffd}")))
+    }
+
+    /// Replaces an outcome whose result the server would reject, and masks the secrets in the message of a failure.
+    pub(super) fn storable(mut self, mask: impl Fn(&str) -> String) -> Self {
+        if let Report::Failure(request) = &mut self.0 {
+            // A mask can be longer than its secret, which must not make a valid message too long.
+            request.message = request.message.as_deref().map(|text| if cut(text) == text { cut(&mask(text)).to_owned() } else { mask(text) });
+        }
+        server_limits::first([("result", self.result().and_then(server_limits::in_json))]).map_or(self, |why| Self::fatal(INVALID_RESULT, &why))
     }
 }
 

@@ -11,7 +11,6 @@ use futures_util::future::{FutureExt, ready};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::outcome::cut;
 use super::{ClaimedJob, Failed, IntoOutcome, Outcome, TypedOutcome};
 use crate::throttle::Throttle;
 use crate::{BoxError, JobType, JobTypeWithResult};
@@ -79,7 +78,7 @@ impl Router {
     /// let router = Router::new().route_with_result(&COUNT, |_, _| async { Ok::<_, BoxError>("seven") });
     /// ```
     ///
-    /// The attempt fails with `handler_failed` if the result does not decode to an equal value, or if a passed outcome does not hold an `R`.
+    /// The job becomes dead with `invalid_result` if the result does not decode to an equal value, or if a passed outcome does not hold an `R`.
     ///
     /// # Panics
     ///
@@ -99,7 +98,7 @@ impl Router {
     {
         self.add(job_type, move |job, payload| {
             let handling = handler(job, payload);
-            async move { handling.await.map_err(Into::into)?.into().into_checked_outcome() }.boxed()
+            async move { Ok(handling.await.map_err(Into::into)?.into().into_checked_outcome()) }.boxed()
         })
     }
 
@@ -107,11 +106,11 @@ impl Router {
     fn add<P: DeserializeOwned>(mut self, job_type: &JobType<P>, handler: impl Fn(ClaimedJob, P) -> Handling + Send + Sync + 'static) -> Self {
         let route = move |job: ClaimedJob| match job.payload() {
             Ok(payload) => handler(job, payload),
-            Err(why) => ready(Ok(Outcome::dead("invalid_payload", cut(&why.to_string().replace('\0', "\u{fffd}"))))).boxed(),
+            Err(why) => ready(Ok(Outcome::fatal("invalid_payload", &why.to_string()))).boxed(),
         };
-        let strict = job_type.strict.is_some();
+        let lenient = job_type.lenient;
         let route = move |job: ClaimedJob| {
-            job.set_type_strict(strict);
+            job.set_type_lenient(lenient);
             route(job)
         };
         let earlier = self.routes.entry(job_type.queue().to_owned()).or_default().insert(job_type.name(), Arc::new(route));

@@ -27,6 +27,8 @@ const UNAVAILABLE_PAUSE_MAX: Duration = Duration::from_secs(5);
 /// From one claim that brought nothing to the next: a worker that does not let the server wait must not keep it busy.
 const EMPTY_CLAIMS_APART_MIN: Duration = Duration::from_millis(100);
 const RELEASE_WITHIN: Duration = Duration::from_secs(30);
+/// How long cancelled handlers may take before the worker logs that it waits for them.
+const CANCEL_WITHIN: Duration = Duration::from_millis(500);
 /// How long a handler may take to return after its job has started to wait for children.
 const UNWIND_WITHIN: Duration = Duration::from_secs(5);
 const DISCARDED: &str = "the outcome was discarded, because the handler may have stopped early for the shutdown; the job will run again";
@@ -63,6 +65,8 @@ pub(super) struct Session {
     slots: Arc<Semaphore>,
     pipeline: Option<Pipeline>,
     watchdog: Watchdog,
+    /// Has a receiver for each handler that the worker waits for.
+    handlers: watch::Sender<()>,
     phase: watch::Sender<Phase>,
     events: mpsc::UnboundedSender<Event>,
     was_answered: AtomicBool,
@@ -116,6 +120,7 @@ impl Session {
             slots,
             pipeline,
             watchdog,
+            handlers: watch::Sender::new(()),
             phase,
             events,
             was_answered: AtomicBool::new(false),
@@ -139,14 +144,24 @@ impl Session {
             () = this.overdue() => Err(Error::NotDrained),
         };
         this.heartbeats.give_up();
-        claimed.and(drained)
+        claimed.and(drained).and(this.watchdog.check_none_running()).inspect_err(|error| this.log_stop(error))
     }
 
-    /// Cancels the handlers when their grace is over, and ends when they should have been handed back.
+    fn log_stop(&self, error: &Error) {
+        let code = error.refusal().map(|refusal| format!(" ({}, HTTP {})", refusal.code, refusal.status)).unwrap_or_default();
+        tracing::error!("worker {} stopped: {}{code}", self.options.label, self.client.transport.mask(&error.to_string()));
+    }
+
+    /// Cancels the handlers when their grace is over, waits for them, and ends when their claims should have ended.
     async fn overdue(&self) {
         self.reached(Phase::Closing).await;
         timeout(self.options.grace, self.reached(Phase::Cancelling)).await.ok();
         Phase::Cancelling.begin(&self.phase);
+        if timeout(CANCEL_WITHIN, self.handlers.closed()).await.is_err() {
+            let (label, count) = (&self.options.label, self.handlers.receiver_count());
+            tracing::warn!("worker {label} is waiting for {count} cancelled handlers to return, and keeps renewing their leases");
+            self.handlers.closed().await;
+        }
         sleep(RELEASE_WITHIN).await;
     }
 
@@ -236,7 +251,9 @@ impl Session {
     /// Runs the handler and uploads its log. Returns `None` if the handler was cancelled or did not start.
     pub(super) async fn attempt(&self, claim: &Arc<Claim>) -> Option<Outcome> {
         // The answer and the closing may have crossed.
-        if self.is_claiming() { uploading(&self.client, &self.options.label, claim, self.handle(claim)).await } else { None }
+        let outcome = if self.is_claiming() { uploading(&self.client, &self.options.label, claim, self.handle(claim)).await } else { None };
+        // Even after a cancellation: the next attempt would repeat the work of an invalid step.
+        outcome.map_or_else(|| claim.steps.fatal_outcome(), |outcome| Some(claim.final_outcome(outcome)))
     }
 
     /// Reports the outcome or releases the claim. Returns the job that the report claimed, if any.
@@ -268,6 +285,7 @@ impl Session {
         if self.options.one_job_only {
             Phase::Closing.begin(&self.phase);
         }
+        let _running = self.handlers.subscribe();
         let mut handler = (self.handler)(claim.for_handler());
         let mut was_dropped = false;
         let why = tokio::select! {
@@ -363,6 +381,7 @@ impl Session {
 }
 
 pub(super) fn failed(claim: &Claim, error: &str) -> Outcome {
+    let error = claim.mask(error);
     tracing::warn!(job_id = claim.job.job_id, error, "the handler failed");
     Outcome::retry("handler_failed", cut(&error.replace('\0', "\u{fffd}")))
 }

@@ -38,6 +38,7 @@ pub(super) fn write_error(error: &BoxError) {
 
 fn write(trace: impl FnOnce() -> String) {
     if let Ok(Some(mut log)) = LOG.try_with(Clone::clone) {
-        writeln!(log, "\n{}", trace().trim_end()).ok();
+        let masked = log.0.mask(&trace());
+        writeln!(log, "\n{}", masked.trim_end()).ok();
     }
 }

@@ -2,22 +2,26 @@
 
 use std::collections::HashSet;
 use std::mem;
-use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Mutex, OnceLock};
 use std::time::Duration;
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use tokio::time::sleep;
 
+use super::children::{Identity, in_request_order};
 use super::claim::{Claim, ClaimedJob};
+use super::running_steps::{self, RunningSteps};
 use super::test_steps::TestSteps;
-use super::{check_name, lock, log};
+use super::{Outcome, lock, log};
+use crate::error::check_name;
 use crate::models::{EnqueueJobRequest, FindStepRequest, FindStepResponse, Job, SaveStepRequest, SaveStepResponse, Step};
 use crate::transport::up_to;
-use crate::{Client, Error, Object, Refusal, round_trip};
+use crate::{Client, Error, Object, Refusal, decode, round_trip, server_limits};
 
 const RETRY_PAUSE_MAX: Duration = Duration::from_secs(1);
+const INVALID_STEP: &str = "invalid_step";
 
 #[derive(Debug)]
 pub(super) enum StepStore {
@@ -28,12 +32,15 @@ pub(super) enum StepStore {
 /// The state of one attempt's steps.
 #[derive(Debug)]
 pub(super) struct Steps {
-    store: StepStore,
+    pub(super) store: StepStore,
     label: String,
     /// Allows one request at a time, so that no request mistakes the release by another for a lost claim.
     turn: tokio::sync::Mutex<()>,
     may_release: AtomicBool,
     used_names: Mutex<HashSet<String>>,
+    pub(super) running: RunningSteps,
+    /// The reason and the message of the first fatal error.
+    fatal: OnceLock<(&'static str, String)>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -60,9 +67,10 @@ impl ClaimedJob {
     /// # Errors
     ///
     /// - The function's error. Nothing is saved.
-    /// - [`Error::Invalid`] if the name is malformed or already used, if the value does not decode to an equal one, as for a
-    ///   [strict](crate::JobType::strict) payload, or if the stored value is not a `T`.
-    /// - [`Error::LostClaim`] if the claim is lost, and [`Error::Refused`] if the server rejects the step or is too old.
+    /// - [`Error::InvalidStep`] if the value cannot be stored or does not decode to an equal one, or if the stored value is not a `T`. The job
+    ///   becomes dead.
+    /// - [`Error::Invalid`] if the name is malformed or already used.
+    /// - [`Error::LostClaim`] if the claim is lost, and [`Error::Refused`] if the server is too old.
     pub async fn step<T, E, F>(&self, name: &str, function: impl FnOnce() -> F) -> Result<T, E>
     where
         T: Serialize + DeserializeOwned + PartialEq,
@@ -71,19 +79,26 @@ impl ClaimedJob {
     {
         let (claim, steps) = (self.claim(), &self.claim().steps);
         let reservation = steps.reserve(name)?;
-        let stored = match steps.find(claim, name, None).await?.step {
-            Some(step) => decode(&step)?,
+        let _running = steps.running.enter_step(name);
+        let step = match steps.find(claim, name, None).await?.step {
+            Some(step) => *step,
             None => {
-                let value = encode(name, &function().await?)?;
-                decode(&steps.save(claim, steps.request(claim, name).value(value)).await?.step)?
+                steps.check_not_fatal()?;
+                let value = encode(name, &running_steps::inside(name, async { function().await }).await?);
+                let request = steps.request(claim, name).value(value.map_err(|why| steps.fail(INVALID_STEP, why))?);
+                let _turn = steps.turn.lock().await;
+                steps.save(claim, request).await?.step
             }
         };
+        let stored = stored_value(&step).map_err(|why| steps.fail(INVALID_STEP, why))?;
         mem::forget(reservation);
         Ok(stored)
     }
 
-    /// Enqueues 0 to 1000 jobs once for this name, and returns them in request order when all have finished, with any outcome. A child cannot
-    /// have a `request_id`, `unique_key` or `sequence_key`. Names and retries are as for [`step`](Self::step).
+    /// Enqueues 0 to 1000 jobs once for this name, and returns them in the order of this call when all have finished, with any outcome. A child
+    /// cannot have a `request_id`, `unique_key` or `sequence_key`. Names and retries are as for [`step`](Self::step).
+    ///
+    /// The call first waits for the attempt's running steps, so keep polling those, as `join!` does.
     ///
     /// # Errors
     ///
@@ -91,16 +106,15 @@ impl ClaimedJob {
     /// worker emits [`Event::Released`](crate::Event::Released), reports nothing, and drops a handler that is still running after 5 seconds. When
     /// the children have finished, the handler runs again from its start.
     ///
+    /// [`Error::InvalidStep`] if the jobs differ from the stored ones in queue, type, name or payload. Their order may differ.
+    ///
     /// The other errors are those of [`step`](Self::step).
     pub async fn children(&self, name: &str, jobs: impl IntoIterator<Item = EnqueueJobRequest>) -> Result<Vec<Job>, Error> {
         let (claim, steps) = (self.claim(), &self.claim().steps);
         let reservation = steps.reserve(name)?;
         let request = steps.request(claim, name).jobs(jobs).wait(true);
-        if matches!(steps.store, StepStore::Server(_)) {
-            // The server rejects the log once the claim is released.
-            log::catch_up(claim).await;
-        }
-        if steps.save(claim, request).await?.waiting {
+        let requested: Vec<_> = request.jobs.iter().flatten().map(Identity::of).collect();
+        if steps.save_children(claim, request).await?.waiting {
             return Err(Error::WaitingForChildren);
         }
         let mut page = steps.find(claim, name, None).await?;
@@ -109,32 +123,57 @@ impl ClaimedJob {
             page = steps.find(claim, name, page.next_page_token).await?;
             children.append(&mut page.children);
         }
+        let children = in_request_order(name, &requested, children).map_err(|why| steps.fail("children_mismatch", why))?;
         mem::forget(reservation);
         Ok(children)
     }
 }
 
-fn encode<T: Serialize + DeserializeOwned + PartialEq>(name: &str, value: &T) -> Result<Object, Error> {
-    let not_json = |why| Error::Invalid(format!("the value of step {name} cannot be serialized as JSON: {why}"));
+fn encode<T: Serialize + DeserializeOwned + PartialEq>(name: &str, value: &T) -> Result<Object, String> {
+    let not_json = |why| format!("the value of step {name} cannot be serialized as JSON: {why}");
     let json = Object::new(value).map_err(not_json)?;
     if let Some(difference) = round_trip::difference("value", value, &json, Some(round_trip::decodes_to)) {
-        return Err(Error::Invalid(format!("the value of step {name} would not arrive as sent: {difference}")));
+        return Err(format!("the value of step {name} would not arrive as sent: {difference}"));
     }
-    Object::new(&StepValue { value: Some(json) }).map_err(not_json)
+    let stored = Object::new(&StepValue { value: Some(json) }).map_err(not_json)?;
+    server_limits::in_step(&stored).map_or(Ok(stored), |problem| Err(format!("the value of step {name} cannot be stored: it {problem}")))
 }
 
-fn decode<T: DeserializeOwned>(step: &Step) -> Result<T, Error> {
+fn stored_value<T: DeserializeOwned>(step: &Step) -> Result<T, String> {
     if step.wait {
-        return Err(Error::Invalid(format!("step {} has no value, because an earlier attempt used the name for children", step.name)));
+        return Err(format!("step {} has no value, because an earlier attempt used the name for children", step.name));
     }
     serde_json::from_str(step.value.as_ref().map_or("{}", Object::as_str))
-        .and_then(|StepValue { value }| serde_json::from_str(value.as_ref().map_or("null", Object::as_str)))
-        .map_err(|why| Error::Invalid(format!("the stored value of step {} does not decode: {why}", step.name)))
+        .and_then(|StepValue { value }| decode::from_str("value", value.as_ref().map_or("null", Object::as_str)))
+        .map_err(|why| format!("the stored value of step {} does not decode: {why}", step.name))
 }
 
 impl Steps {
     pub(super) fn new(store: StepStore, label: &str) -> Self {
-        Self { store, label: label.to_owned(), turn: tokio::sync::Mutex::default(), may_release: false.into(), used_names: Mutex::default() }
+        Self {
+            store,
+            label: label.to_owned(),
+            turn: tokio::sync::Mutex::default(),
+            may_release: false.into(),
+            used_names: Mutex::default(),
+            running: RunningSteps::default(),
+            fatal: OnceLock::new(),
+        }
+    }
+
+    /// The dead outcome after a fatal step error.
+    pub(super) fn fatal_outcome(&self) -> Option<Outcome> {
+        self.fatal.get().map(|(reason, message)| Outcome::fatal(reason, message))
+    }
+
+    /// Records a fatal error, unless there is an earlier one.
+    fn fail(&self, reason: &'static str, message: String) -> Error {
+        self.fatal.get_or_init(|| (reason, message.clone()));
+        Error::InvalidStep(message)
+    }
+
+    fn check_not_fatal(&self) -> Result<(), Error> {
+        self.fatal.get().map_or(Ok(()), |(_, message)| Err(Error::InvalidStep(message.clone())))
     }
 
     /// Whether a step that waits for children is being saved.
@@ -144,6 +183,7 @@ impl Steps {
 
     /// Dropping the result frees the name again.
     fn reserve<'a>(&'a self, name: &'a str) -> Result<OnDrop<impl FnMut() + 'a>, Error> {
+        self.check_not_fatal()?;
         check_name("a step name", name, ". _ : / @ -")?;
         if !lock(&self.used_names).insert(name.to_owned()) {
             return Err(Error::Invalid(format!("the step name {name} was already used in this attempt; in a loop, add the index to the name")));
@@ -169,8 +209,29 @@ impl Steps {
         .await
     }
 
+    /// Saves a step that may release the claim, once no other step is running.
+    async fn save_children(&self, claim: &Claim, request: SaveStepRequest) -> Result<SaveStepResponse, Error> {
+        let _calling = self.running.enter_children();
+        loop {
+            tokio::select! {
+                () = self.running.until_release_is_allowed() => {}
+                () = claim.lost() => claim.check_held()?,
+            }
+            if matches!(self.store, StepStore::Server(_)) {
+                // The server rejects the log once the claim is released.
+                log::catch_up(claim).await;
+            }
+            // A step that starts from here on waits for the turn before it runs its function.
+            let _turn = self.turn.lock().await;
+            if self.running.allow_release() {
+                self.check_not_fatal()?;
+                return self.save(claim, request).await;
+            }
+        }
+    }
+
+    /// The caller holds the turn.
     async fn save(&self, claim: &Claim, request: SaveStepRequest) -> Result<SaveStepResponse, Error> {
-        let _turn = self.turn.lock().await;
         self.may_release.store(request.wait == Some(true), Ordering::SeqCst);
         let _reset = OnDrop(|| self.may_release.store(false, Ordering::SeqCst));
         let saved = while_held(claim, || async {
@@ -188,8 +249,19 @@ impl Steps {
         if is_released {
             claim.wait_for_children();
         }
-        saved
+        saved.map_err(|error| match error {
+            Error::InvalidStep(message) => self.fail(INVALID_STEP, message),
+            Error::Refused(refusal) if is_fatal(&request, &refusal) => {
+                self.fail(INVALID_STEP, format!("the server rejected step {}: {}", request.name, refusal.detail))
+            }
+            other => other,
+        })
     }
+}
+
+/// Whether the server rejected the step's value, or has stored the name as the other kind of step.
+fn is_fatal(request: &SaveStepRequest, refusal: &Refusal) -> bool {
+    matches!(refusal.status, 400 | 413) && (request.value.is_some() || refusal.field_errors.iter().any(|error| error.field == "wait"))
 }
 
 /// Retries transient errors while the claim is held.

@@ -7,13 +7,13 @@ use std::time::Duration;
 use serde_json::json;
 
 use super::claim::Claim;
-use super::server_limits::violation;
 use super::session::{failed, text_of};
 use super::steps::StepStore;
 use super::test_steps::TestSteps;
 use super::{ClaimedJob, Outcome, on_this_runtime};
 use crate::message::request_id;
 use crate::models::{EnqueueJobRequest, Job};
+use crate::server_limits::{first, in_json, in_text};
 use crate::{BoxError, Timestamp};
 
 /// A claimed job for unit tests, which needs no server. It keeps its steps in memory and shares them with its clones, so a second run resumes the
@@ -23,7 +23,8 @@ use crate::{BoxError, Timestamp};
 pub struct TestJob {
     /// The job that the handler sees. Change any field, such as `attempts`, which is also the fencing token.
     pub job: Job,
-    strict: bool,
+    /// `None` follows the job type of the handler.
+    lenient: Option<bool>,
     steps: TestSteps,
 }
 
@@ -52,15 +53,21 @@ impl TestJob {
         }
         Self {
             job: Job { payload, ..serde_json::from_value(fields).expect("a job has the fields of its request") },
-            strict: false,
+            lenient: None,
             steps: TestSteps::default(),
         }
     }
 
-    /// Makes [`run`](Self::run) panic for what the server would reject, as it does for the handler of a [strict](crate::JobType::strict) job type.
+    /// Makes [`run`](Self::run) panic for what the server would reject, even for the handler of a [lenient](crate::JobType::lenient) job type.
     #[must_use]
     pub fn strict(self) -> Self {
-        Self { strict: true, ..self }
+        Self { lenient: Some(false), ..self }
+    }
+
+    /// Makes [`run`](Self::run) print a warning instead of panicking for what the server would reject.
+    #[must_use]
+    pub fn lenient(self) -> Self {
+        Self { lenient: Some(true), ..self }
     }
 
     /// Supplies the outcome of each [child](ClaimedJob::children); the function is called once for each. Any outcome but passed and failed makes
@@ -79,11 +86,12 @@ impl TestJob {
 
     /// Runs an untyped handler, or a router's [`handler`](crate::Router::handler) with its middleware. The job's timeout is not enforced.
     ///
-    /// It prints a warning if the server would reject the payload or the outcome, for example for a result over 256 KiB or a string with U+0000.
+    /// As in a worker, a result or step value that cannot be stored makes the outcome dead.
     ///
     /// # Panics
     ///
-    /// Instead of that warning, if this job or the handler's job type is strict. Also outside a tokio runtime.
+    /// If the server would reject the payload, summary or message, for example for U+0000, unless this job or the handler's job type is
+    /// [lenient](Self::lenient). Also outside a tokio runtime.
     pub async fn run<F, E>(&self, handler: impl Fn(ClaimedJob) -> F + Send + Sync + 'static) -> TestRun
     where
         F: Future<Output = Result<Outcome, E>> + Send + 'static,
@@ -93,8 +101,9 @@ impl TestJob {
         let task = on_this_runtime(handler, false)(claim.for_handler());
         let ended = task.await.unwrap_or_else(|panic| Err(format!("panic: {}", text_of(&*panic.into_panic()))));
         let outcome = if claim.is_waiting() { Outcome::postpone(Duration::ZERO) } else { ended.unwrap_or_else(|error| failed(&claim, &error)) };
-        if let Some(violation) = violation(self.job.payload.as_ref(), &outcome) {
-            assert!(!self.strict && !claim.type_strict.load(Ordering::SeqCst), "{violation}");
+        let outcome = claim.final_outcome(outcome);
+        if let Some(violation) = first([("payload", self.job.payload.as_ref().and_then(in_json)), ("summary or message", in_text(outcome.text()))]) {
+            assert!(self.lenient.unwrap_or(claim.type_lenient.load(Ordering::SeqCst)), "{violation}");
             // A unit test rarely has a subscriber, and the test harness captures this output.
             eprintln!("agwp: warning: {violation}");
         }

@@ -7,7 +7,6 @@ use std::sync::{Arc, Mutex};
 use serde_json::json;
 
 use super::outcome::unless_empty;
-use super::server_limits::step_violation;
 use super::test_job::TestJob;
 use super::{Outcome, lock};
 use crate::models::{EnqueueJobRequest, FindStepResponse, Job, JobState, SaveStepRequest, SaveStepResponse, Step};
@@ -48,14 +47,10 @@ impl TestSteps {
     }
 
     pub(super) fn save(&self, job_id: &str, request: &SaveStepRequest) -> Result<SaveStepResponse, Error> {
-        let rejected = |problem: &str| Error::Invalid(format!("the server would reject step {}: {problem}", request.name));
-        if let Some(problem) = request.value.as_ref().and_then(step_violation) {
-            return Err(rejected(&format!("its value {problem}")));
-        }
         let Memory { saved, child_outcome } = &mut *lock(&self.0);
         let SavedStep { step, requests, finished } = saved.entry(request.name.clone()).or_insert_with(|| SavedStep::new(request));
         if step.wait != (request.wait == Some(true)) {
-            return Err(rejected("it was saved with another value of wait"));
+            return Err(Error::InvalidStep(format!("the server would reject step {}: it was saved with another value of wait", request.name)));
         }
         if let Some(outcome) = child_outcome {
             finished.extend(requests[finished.len()..].iter().map(|child| finished_job(job_id, child, &outcome(child))));

@@ -12,13 +12,14 @@ use crate::error::causes;
 /// A value that a typed handler can return.
 ///
 /// An [`Outcome`] or a [`Verdict`] ends the job as it specifies. Any [`Serialize`] value passes the job: an object becomes the result, `()` and
-/// `None` give no result, and another value becomes `{"value": ...}`. As always in `serde_json`, a non-finite float is `null`.
+/// `None` give no result, and another value becomes `{"value": ...}`. A value that JSON cannot represent, such as NaN, makes the job dead
+/// with the reason `invalid_result`.
 pub trait IntoOutcome {
     /// Converts the value.
     ///
     /// # Errors
     ///
-    /// If the value cannot be serialized as JSON. The job is then retried.
+    /// None in this crate's implementations. After an error of another implementation, the job is retried.
     fn into_outcome(self) -> Result<Outcome, BoxError>;
 }
 

@@ -3,7 +3,7 @@
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::outcome::Report;
+use super::outcome::{INVALID_RESULT, Report};
 use super::{IntoOutcome, Outcome, Verdict};
 use crate::models::JobOutcome;
 use crate::{BoxError, job_result, round_trip};
@@ -27,32 +27,38 @@ impl Verdict {
 }
 
 impl<R: Serialize> TypedOutcome<R> {
-    fn encode(&mut self) -> Result<(), BoxError> {
+    /// Encodes the result. The outcome is dead if that fails, or if `difference` describes how the result would change.
+    fn encode(mut self, difference: impl FnOnce(Option<&R>, &Outcome) -> Option<String>) -> Outcome {
         if let (Some(result), Report::Completion(request)) = (&self.result, &mut self.outcome.0) {
-            request.result = job_result::encode(result).map_err(|why| format!("the handler's result cannot be serialized as JSON: {why}"))?;
+            match job_result::encode(result) {
+                Ok(json) => request.result = json,
+                Err(why) => return Outcome::fatal(INVALID_RESULT, &format!("the handler's result cannot be serialized as JSON: {why}")),
+            }
         }
-        Ok(())
+        match difference(self.result.as_ref(), &self.outcome) {
+            Some(difference) => Outcome::fatal(INVALID_RESULT, &format!("the handler's result would not arrive as sent: {difference}")),
+            None => self.outcome,
+        }
     }
 }
 
 impl<R: Serialize + DeserializeOwned + PartialEq> TypedOutcome<R> {
     /// Converts the outcome, unless a producer would decode another result than the handler's, or none for a job that has passed.
-    pub(super) fn into_checked_outcome(mut self) -> Result<Outcome, BoxError> {
-        self.encode()?;
-        let decoded = job_result::decode::<R>(self.outcome.result());
-        let difference = match &self.result {
-            Some(sent) => round_trip::describe("result", sent, Some(decoded.map(|decoded| decoded == *sent))),
-            None if self.outcome.verdict() == Some(&JobOutcome::Passed) => decoded.err().map(|why| format!("it does not decode ({why})")),
-            None => None,
-        };
-        difference.map_or(Ok(self.outcome), |difference| Err(format!("the handler's result would not arrive as sent: {difference}").into()))
+    pub(super) fn into_checked_outcome(self) -> Outcome {
+        self.encode(|sent, outcome| {
+            let decoded = job_result::decode::<R>(outcome.result());
+            match sent {
+                Some(sent) => round_trip::describe("result", sent, Some(decoded.map(|decoded| decoded == *sent))),
+                None if outcome.verdict() == Some(&JobOutcome::Passed) => decoded.err().map(|why| format!("it does not decode ({why})")),
+                None => None,
+            }
+        })
     }
 }
 
 impl<R: Serialize> IntoOutcome for TypedOutcome<R> {
-    fn into_outcome(mut self) -> Result<Outcome, BoxError> {
-        self.encode()?;
-        Ok(self.outcome)
+    fn into_outcome(self) -> Result<Outcome, BoxError> {
+        Ok(self.encode(|sent, _| round_trip::non_finite("result", sent?)))
     }
 }
 

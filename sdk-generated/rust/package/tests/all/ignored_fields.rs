@@ -29,8 +29,9 @@ async fn request_declares_the_contract_version() {
 #[tokio::test]
 async fn error_has_the_fields_and_the_result_and_is_not_retried() {
     let proxy = Proxy::with(&[Responds(IGNORING, JOB)]);
+    let client = Client::builder(&proxy.url).idempotent_enqueue(false).build().unwrap();
 
-    let error = proxy.client().enqueue_job(EnqueueJobRequest::new("q").priority(1).request_id("mine")).await.unwrap_err();
+    let error = client.enqueue_job(EnqueueJobRequest::new("q").priority(1).request_id("mine")).await.unwrap_err();
 
     let Error::IgnoredFields(ignored) = &error else { panic!("{error:?}") };
     assert_eq!(ignored.fields(), ["priority", "request_id"]);
@@ -44,9 +45,8 @@ async fn error_has_the_fields_and_the_result_and_is_not_retried() {
 #[tokio::test]
 async fn generated_request_id_causes_no_error() {
     let proxy = Proxy::with(&[Responds("200 OK\r\nagwp-ignored-fields: request_id", JOB)]);
-    let client = Client::builder(&proxy.url).idempotent_enqueue(true).build().unwrap();
 
-    assert_eq!(client.enqueue_job(EnqueueJobRequest::new("q")).await.unwrap().job_id, "j1");
+    assert_eq!(proxy.client().enqueue_job(EnqueueJobRequest::new("q")).await.unwrap().job_id, "j1");
 }
 
 /// Runs a handler that survives the error of `children`. Returns the worker's last event and its requests.

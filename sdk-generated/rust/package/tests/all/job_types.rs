@@ -148,12 +148,12 @@ async fn results_arrive_as_the_handler_returned_them() {
 }
 
 #[tokio::test]
-async fn a_result_that_would_change_fails_the_attempt() {
-    let failure = |why: &str| Outcome::retry("handler_failed", format!("the handler's result would not arrive as sent: {why}"));
+async fn a_result_that_would_change_makes_the_job_dead() {
+    let failure = |why: &str| Outcome::dead("invalid_result", format!("the handler's result would not arrive as sent: {why}"));
 
     assert_eq!(outcome_of::<f64>(f64::NAN).await, failure("result would arrive as null instead of NaN"));
     assert_eq!(outcome_of::<Value>(json!(1)).await, failure("it decodes to a value that is not equal; check for skipped fields and untagged enums"));
-    assert_eq!(outcome_of::<u8>(Outcome::passed("")).await, failure("it does not decode (invalid type: null, expected u8 at line 1 column 4)"));
+    assert_eq!(outcome_of::<u8>(Outcome::passed("")).await, failure("it does not decode (result: expected u8)"));
     assert_eq!(outcome_of::<u8>(Outcome::failed("no")).await, Outcome::failed("no"));
     assert_eq!(outcome_of::<u8>(Outcome::postpone(Duration::ZERO)).await, Outcome::postpone(Duration::ZERO));
 }
@@ -205,9 +205,9 @@ async fn awaiting_rejects_another_type_before_it_checks_the_outcome() {
 #[tokio::test]
 async fn awaiting_rejects_a_result_that_does_not_decode() {
     for (verdict, expected) in [
-        (Verdict::passed(""), "invalid type: null, expected u8"),
-        (Verdict::passed("").result(json!({"value": 256})), "invalid value: integer `256`, expected u8"),
-        (Verdict::passed("").result(json!({"value": 1, "unit": "m"})), "invalid type: map, expected u8"),
+        (Verdict::passed(""), "result: expected u8"),
+        (Verdict::passed("").result(json!({"value": 256})), "result.value: expected u8"),
+        (Verdict::passed("").result(json!({"value": 1, "unit": "m"})), "result: expected u8"),
     ] {
         let job_id = finished_with(verdict.into()).await;
         let error = client().await_result(&COUNT, &job_id, Duration::ZERO).await.unwrap_err();

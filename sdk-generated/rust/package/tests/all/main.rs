@@ -3,6 +3,7 @@
 mod access;
 mod attestation;
 mod calls;
+mod fan_out;
 mod fencing_guard;
 mod file_lease;
 mod ignored_fields;
@@ -16,5 +17,6 @@ mod server_support;
 mod steps;
 mod support;
 mod typed;
+mod values;
 mod worker;
 mod your_handler;

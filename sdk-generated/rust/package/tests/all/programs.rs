@@ -11,7 +11,7 @@ use crate::support::{a_name, client};
 
 #[test]
 fn what_the_readme_does_not_run_is_a_file_that_is_run() {
-    let files = [include_str!("../../examples/worker.rs"), include_str!("your_handler.rs")];
+    let files = [include_str!("../../examples/worker.rs"), include_str!("fan_out/example.rs"), include_str!("your_handler.rs")];
     let snippets: Vec<_> = include_str!("../../README.md").split("```").filter_map(|block| block.strip_prefix("rust,no_run\n")).collect();
 
     assert_eq!(snippets.len(), files.len());
@@ -23,7 +23,7 @@ fn what_the_readme_does_not_run_is_a_file_that_is_run() {
 #[tokio::test]
 async fn the_worker_of_the_readme_does_a_job_and_ends_at_ctrl_c() {
     let program = env::current_exe().unwrap().parent().unwrap().with_file_name("examples").join("worker");
-    let job = client().enqueue_job(EnqueueJobRequest::new("validate").payload(json!({"path": "rustfmt.toml"}))).await.unwrap();
+    let job = client().enqueue_job(EnqueueJobRequest::new("validate").r#type("lines").payload(json!({"path": "rustfmt.toml"}))).await.unwrap();
     let mut worker = Command::new(program).spawn().unwrap();
 
     let job = client().get_job(job.job_id).wait_seconds(60).await;

@@ -1,18 +1,31 @@
 use std::time::Duration;
 
-use agwp::Error;
 use agwp::models::*;
+use agwp::{Client, Error};
 
 use crate::support::Fault::{Answer, LoseAnswer, Swallow};
 use crate::support::{Proxy, a_job, a_name, client};
+
+fn without_request_ids(proxy: &Proxy) -> Client {
+    Client::builder(&proxy.url).idempotent_enqueue(false).build().unwrap()
+}
+
+#[tokio::test]
+async fn a_lost_response_enqueues_one_job_by_default() {
+    let (queue, proxy) = (a_name(), Proxy::with(&[LoseAnswer]));
+
+    proxy.client().enqueue_job(EnqueueJobRequest::new(&queue)).await.unwrap();
+
+    assert_eq!((proxy.seen().len(), client().list_jobs().queue(queue).await.unwrap().jobs.len()), (2, 1));
+}
 
 #[tokio::test]
 async fn jobs_whose_answer_was_lost_are_enqueued_again_only_when_each_has_a_unique_key() {
     let job = EnqueueJobRequest::new(a_name());
     let (each, not_each) = (Proxy::with(&[LoseAnswer]), Proxy::with(&[LoseAnswer]));
 
-    let repeated = each.client().enqueue_jobs(EnqueueJobsRequest::new([job.clone().unique_key("a"), job.clone().unique_key("b")])).await;
-    let not_known = not_each.client().enqueue_jobs(EnqueueJobsRequest::new([job.clone().unique_key("c"), job.clone()])).await;
+    let repeated = without_request_ids(&each).enqueue_jobs(EnqueueJobsRequest::new([job.clone().unique_key("a"), job.clone().unique_key("b")])).await;
+    let not_known = without_request_ids(&not_each).enqueue_jobs(EnqueueJobsRequest::new([job.clone().unique_key("c"), job.clone()])).await;
 
     assert_eq!((repeated.unwrap().jobs.len(), each.seen().len()), (2, 2));
     assert!(matches!(not_known, Err(Error::NoAnswer(_))));
@@ -42,7 +55,7 @@ async fn the_claim_within_a_report_among_many_gets_a_name_too() {
 async fn what_is_safe_is_repeated_after_the_502_and_504_of_a_proxy() {
     let proxy = Proxy::with(&[Answer("502 Bad Gateway"), Answer("504 Gateway Timeout")]);
 
-    proxy.client().enqueue_job(EnqueueJobRequest::new(a_name()).unique_key("once")).await.unwrap();
+    without_request_ids(&proxy).enqueue_job(EnqueueJobRequest::new(a_name()).unique_key("once")).await.unwrap();
 
     assert_eq!(proxy.seen().len(), 3);
 }
@@ -51,7 +64,7 @@ async fn what_is_safe_is_repeated_after_the_502_and_504_of_a_proxy() {
 async fn what_is_not_safe_is_repeated_after_429_and_not_after_503() {
     let proxy = Proxy::with(&[Answer("429 Too Many Requests"), Answer("503 Service Unavailable")]);
 
-    let refused = proxy.client().enqueue_job(EnqueueJobRequest::new(a_name())).await.unwrap_err();
+    let refused = without_request_ids(&proxy).enqueue_job(EnqueueJobRequest::new(a_name())).await.unwrap_err();
 
     assert_eq!((refused.refusal().unwrap().status, refused.is_transient(), proxy.seen().len()), (503, true, 2));
 }

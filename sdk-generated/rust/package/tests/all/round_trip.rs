@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use agwp::models::EnqueueJobRequest;
 use agwp::testing::TestJob;
 use agwp::{BoxError, JobType, Outcome, Router};
 use serde::{Deserialize, Serialize};
@@ -38,7 +37,9 @@ fn a_strict_type_rejects_only_what_would_change() {
     ] {
         let error = ORDERS.strict().with_queue("other").request(&order).unwrap_err();
         assert_eq!(error.to_string(), format!("the payload for queue other would not arrive as sent: {problem}"));
-        assert!(ORDERS.request(&order).is_ok());
+        // Only a comparison finds the skipped field.
+        assert_eq!(ORDERS.request(&order).is_ok(), order.cache == 1);
+        assert!(ORDERS.lenient().request(&order).is_ok());
     }
 }
 
@@ -62,13 +63,12 @@ async fn failure(job: TestJob, router: Router) -> Option<String> {
     Some(*ended.err()?.into_panic().downcast().unwrap())
 }
 
-async fn failure_of(job_type: JobType<Order>, returned: Value) -> Option<String> {
-    let router = Router::new().route(&job_type, move |_, _| std::future::ready(Ok::<_, BoxError>(returned.clone())));
-    failure(TestJob::new(job_type.request(&Order::default()).unwrap()), router).await
-}
-
 #[tokio::test]
-async fn a_test_job_fails_for_what_the_server_would_reject_only_if_it_or_the_type_is_strict() {
+async fn a_result_that_the_server_would_reject_makes_a_test_job_dead() {
+    let outcome_of = async |returned: Value| {
+        let router = Router::new().route(&ORDERS, move |_, _| std::future::ready(Ok::<_, BoxError>(returned.clone())));
+        TestJob::new(ORDERS.request(&Order::default()).unwrap()).run(router.handler()).await.outcome
+    };
     let longest = "é".repeat((256 * 1024 - r#"{"value":""}"#.len()) / 2);
     let nested = (0..63).fold(json!("\"[["), |inner, _| json!([inner]));
     for (returned, problem) in [
@@ -76,14 +76,21 @@ async fn a_test_job_fails_for_what_the_server_would_reject_only_if_it_or_the_typ
         (json!({"a\\\0": 1}), "contains U+0000"),
         (json!([nested]), "is nested deeper than 64 levels"),
     ] {
-        assert_eq!(failure_of(ORDERS, returned.clone()).await, None);
-        assert_eq!(failure_of(ORDERS.strict(), returned).await, Some(format!("the server would reject the result: it {problem}")));
+        assert_eq!(outcome_of(returned).await, Outcome::dead("invalid_result", format!("the server would reject the result: it {problem}")));
     }
     for returned in [json!(longest), nested, json!(r"\u0000")] {
-        assert_eq!(failure_of(ORDERS.strict(), returned).await, None);
+        assert_eq!(outcome_of(returned).await.reason(), None);
     }
+}
 
-    let untyped = Router::new().middleware(|_, _| async { Ok(Outcome::passed("\0")) });
-    let message = failure(TestJob::new(EnqueueJobRequest::new("q")).strict(), untyped).await;
-    assert_eq!(message.unwrap(), "the server would reject the summary or message: it contains U+0000");
+#[tokio::test]
+async fn a_test_job_panics_for_what_the_server_would_reject_unless_it_or_the_type_is_lenient() {
+    let job = || TestJob::new(ORDERS.request(&Order::default()).unwrap());
+    let router = |job_type| Router::new().route(&job_type, |_, _| async { Ok::<_, BoxError>(Outcome::passed("\0")) });
+    let message = Some("the server would reject the summary or message: it contains U+0000".to_owned());
+
+    assert_eq!(failure(job(), router(ORDERS)).await, message);
+    assert_eq!(failure(job().strict(), router(ORDERS.lenient())).await, message);
+    assert_eq!(failure(job(), router(ORDERS.lenient())).await, None);
+    assert_eq!(failure(job().lenient(), router(ORDERS)).await, None);
 }

@@ -12,6 +12,7 @@ use agwp::{BoxError, Cancellation, ClaimedJob, Client, Error, Event, JobType, Ne
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
+use tokio::sync::Notify;
 use tokio::sync::mpsc::unbounded_channel;
 
 use crate::support::Fault::{LoseAnswer, Pass};
@@ -27,6 +28,12 @@ async fn step<T: Serialize + DeserializeOwned + PartialEq>(job: &ClaimedJob, nam
 fn assert_invalid<T>(result: Result<T, Error>, part: &str) {
     let error = result.err();
     assert!(matches!(&error, Some(Error::Invalid(message)) if message.contains(part)), "{error:?}");
+}
+
+#[track_caller]
+fn assert_fatal<T>(result: Result<T, Error>, part: &str) {
+    let error = result.err();
+    assert!(matches!(&error, Some(Error::InvalidStep(message)) if message.contains(part)), "{error:?}");
 }
 
 #[tokio::test]
@@ -125,13 +132,13 @@ async fn a_step_rejects_values_that_would_change_or_that_the_server_would_reject
         #[serde(skip)]
         hits: u32,
     }
-    let job = TestJob::new(EnqueueJobRequest::new("q")).claimed();
+    let job = || TestJob::new(EnqueueJobRequest::new("q")).claimed();
 
-    assert_invalid(step(&job, "a", f64::NAN).await, "would arrive as null instead of NaN");
-    assert_invalid(step(&job, "a", Some(None::<u8>)).await, "None instead of Some");
-    assert_invalid(step(&job, "a", Cached { hits: 1 }).await, "not equal");
-    assert_invalid(step(&job, "a", "x".repeat(64 << 10)).await, "the limit is 65536");
-    step(&job, "a", ()).await.unwrap();
+    assert_fatal(step(&job(), "a", f64::NAN).await, "would arrive as null instead of NaN");
+    assert_fatal(step(&job(), "a", Some(None::<u8>)).await, "None instead of Some");
+    assert_fatal(step(&job(), "a", Cached { hits: 1 }).await, "not equal");
+    assert_fatal(step(&job(), "a", "x".repeat(64 << 10)).await, "the limit is 65536");
+    step(&job(), "a", ()).await.unwrap();
 }
 
 #[tokio::test]
@@ -147,11 +154,81 @@ async fn a_step_name_is_used_once_unless_its_function_failed() {
 #[tokio::test]
 async fn a_stored_step_of_another_type_or_kind_is_an_error() {
     let job = TestJob::new(EnqueueJobRequest::new("q"));
-    let (first, second) = (job.claimed(), job.claimed());
+    let first = job.claimed();
     step(&first, "value", true).await.unwrap();
     first.children("parts", []).await.unwrap();
 
-    assert_invalid(step(&second, "value", 1).await, "does not decode");
-    assert_invalid(second.children("value", []).await, "another value of wait");
-    assert_invalid(step(&second, "parts", 1).await, "used the name for children");
+    assert_fatal(step(&job.claimed(), "value", 1).await, "does not decode");
+    assert_fatal(job.claimed().children("value", []).await, "another value of wait");
+    assert_fatal(step(&job.claimed(), "parts", 1).await, "used the name for children");
+}
+
+#[tokio::test]
+async fn an_invalid_step_makes_the_job_dead_even_if_the_handler_ignores_it() {
+    async fn handler(job: ClaimedJob) -> Handled {
+        step(&job, "a", f64::NAN).await.ok();
+        let later = job.step("b", || async { write!(job.log(), "ran").map_err(BoxError::from) }).await;
+        write!(job.log(), "{}", later.is_err())?;
+        Ok(Outcome::passed(""))
+    }
+
+    let run = TestJob::new(EnqueueJobRequest::new("q")).run(handler).await;
+
+    assert_eq!((run.outcome.is_dead(), run.outcome.reason(), run.log.as_str()), (true, Some("invalid_step"), "true"));
+}
+
+#[tokio::test]
+async fn children_follow_the_order_of_the_call_and_must_match_the_stored_ones() {
+    let part = |payload: Value| EnqueueJobRequest::new("parts").r#type("part").payload(payload);
+    let job = TestJob::new(EnqueueJobRequest::new("q")).children(|_| Outcome::passed(""));
+    let stored = job.claimed().children("all", [part(json!({"n": 1})), part(json!({"n": 2})), part(json!({"n": 1}))]).await.unwrap();
+
+    let reordered = job.claimed().children("all", [part(json!({"n": 2.0})), part(json!({"n": 1})), part(json!({"n": 1}))]).await.unwrap();
+    let run = job
+        .run(move |job| async move { job.children("all", [part(json!({"n": 2})), part(json!({"n": true}))]).await.map(|_| Outcome::passed("")) })
+        .await;
+
+    assert_eq!(reordered, [1, 0, 2].map(|index| stored[index].clone()));
+    let message = format!(
+        "the children of step all differ from the stored ones: jobs[1] (queue parts, type part) is not stored; the stored child {} \
+         (queue parts, type part) is not requested (and 1 more); compute values that vary between attempts in a step",
+        stored[0].job_id
+    );
+    assert_eq!(run.outcome, Outcome::dead("children_mismatch", message));
+}
+
+#[tokio::test]
+async fn steps_that_call_children_do_not_wait_for_each_other() {
+    let job = TestJob::new(EnqueueJobRequest::new("q")).children(|_| Outcome::passed("")).claimed();
+    let both_started = tokio::sync::Barrier::new(2);
+    let count = async |name: &str| {
+        both_started.wait().await;
+        job.children(name, [EnqueueJobRequest::new("parts")]).await.map(|children| children.len())
+    };
+
+    let counts = within(async { tokio::try_join!(job.step("a", || count("a.parts")), job.step("b", || count("b.parts"))) }).await;
+
+    assert_eq!(counts.unwrap(), (1, 1));
+}
+
+#[tokio::test]
+async fn a_step_in_another_task_is_saved_before_a_failure_is_reported() {
+    async fn handler(job: ClaimedJob) -> Handled {
+        let started = Arc::new(Notify::new());
+        let start = Arc::clone(&started);
+        let slow = async move || {
+            start.notify_one();
+            tokio::time::sleep(Duration::from_millis(500)).await;
+            Ok::<_, Error>(1)
+        };
+        tokio::spawn(async move { job.step("slow", slow).await });
+        started.notified().await;
+        panic!("bug")
+    }
+    let job = client().enqueue_job(EnqueueJobRequest::new(a_name()).max_attempts(1)).await.unwrap();
+    let worker = Worker::builder(&client(), "w", [&job.queue]).build().unwrap();
+
+    worker.run_until(handler, client().await_job(&job.job_id, WITHIN)).await.unwrap();
+
+    assert_eq!(client().list_job_steps(&job.job_id).await.unwrap().steps.len(), 1);
 }

@@ -68,12 +68,21 @@ async fn return_values_become_results() {
 }
 
 #[tokio::test]
-async fn errors_panics_and_results_that_are_not_json_are_retried() {
+async fn errors_and_panics_are_retried() {
     assert_eq!(run::<()>(|| Err("disk full".into())).await.outcome, Outcome::retry("handler_failed", "disk full"));
     assert_eq!(run::<()>(|| panic!("bug")).await.outcome, Outcome::retry("handler_failed", "panic: bug"));
+}
+
+#[tokio::test]
+async fn an_undeclared_result_that_is_not_json_makes_the_job_dead() {
+    assert_eq!(
+        run(|| Ok([1.0, f64::NAN])).await.outcome,
+        Outcome::dead("invalid_result", "the handler's result would not arrive as sent: result[1] would arrive as null instead of NaN")
+    );
+    assert_eq!(run(|| Ok([Some(Value::Null)])).await.outcome.reason(), None);
     assert_eq!(
         run(|| Ok(HashMap::from([((1, 2), 3)]))).await.outcome,
-        Outcome::retry("handler_failed", "the handler's result cannot be serialized as JSON: key must be a string")
+        Outcome::dead("invalid_result", "the handler's result cannot be serialized as JSON: key must be a string")
     );
 }
 
@@ -104,9 +113,9 @@ async fn failed_is_recognized_in_a_wrapper_and_from_middleware() {
 
 #[tokio::test]
 async fn middleware_sees_an_invalid_payload_whose_message_fits_the_contract() {
-    let router = Router::new().route(&COUNT, |_, _| async { Ok::<_, BoxError>(()) }).middleware(log_reason);
+    let router = Router::new().route(&JobType::<HashMap<String, u8>>::new("count"), |_, _| async { Ok::<_, BoxError>(()) }).middleware(log_reason);
 
-    let run = TestJob::new(EnqueueJobRequest::new("count").payload(json!({"n": "x".repeat(5000)}))).run(router.handler()).await;
+    let run = TestJob::new(EnqueueJobRequest::new("count").payload(json!({"x".repeat(5000): "secret"}))).run(router.handler()).await;
 
     assert!(run.outcome.is_dead());
     assert_eq!((run.log.as_str(), run.outcome.text().len()), ("reason invalid_payload", 4096));

@@ -13,7 +13,7 @@ use tokio::sync::mpsc::{UnboundedReceiver, unbounded_channel};
 use tokio::sync::{Notify, oneshot};
 
 use crate::support::Fault::{Answer, Pass, Swallow};
-use crate::support::{Proxy, a_job, client, within};
+use crate::support::{Proxy, a_job, client, given, within};
 
 type Handled = Result<Outcome, BoxError>;
 
@@ -221,7 +221,7 @@ async fn of_an_outcome_that_was_refused_the_listener_hears_the_failure() {
     let handler = |_| async { Handled::Ok(Outcome::passed("x".repeat(5_000))) };
     let heard = async {
         let event = end_of_attempt(&mut events).await;
-        assert!(matches!(&event, Event::Reported(_, outcome) if format!("{outcome:?}").contains("outcome_refused")), "{event:?}");
+        assert!(matches!(&event, Event::Reported(_, outcome) if outcome.is_dead() && outcome.reason() == Some("outcome_refused")), "{event:?}");
     };
 
     worker.build().unwrap().run_until(handler, heard).await.unwrap();
@@ -287,7 +287,7 @@ async fn handlers_that_block_do_not_hide_the_stop() {
 }
 
 #[tokio::test]
-async fn work_that_outlasts_the_close_finds_its_claim_lost() {
+async fn a_closing_worker_waits_for_blocking_work_without_a_limit() {
     let job = a_job().await;
     let (worker, _events) = a_worker(&client(), &job);
     let (tell, mut held) = unbounded_channel();
@@ -295,12 +295,32 @@ async fn work_that_outlasts_the_close_finds_its_claim_lost() {
         tell.send(job).unwrap();
         pending::<Handled>()
     };
-    let mut clone: Option<ClaimedJob> = None;
+    let (stop, stopped) = oneshot::channel::<()>();
+    let running = tokio::spawn(worker.build().unwrap().run_until(handler, stopped));
+    let clone: ClaimedJob = within(held.recv()).await.unwrap();
 
-    let ended = worker.build().unwrap().run_until(handler, async { clone = held.recv().await }).await;
+    drop(stop);
+    // Longer than the worker waits for its last requests.
+    tokio::time::sleep(Duration::from_secs(32)).await;
 
-    assert!(matches!(ended, Err(Error::NotDrained)));
-    assert_eq!(clone.unwrap().cancellation(), Some(Cancellation::ClaimLost));
+    assert_eq!((running.is_finished(), clone.cancellation()), (false, Some(Cancellation::WorkerClosed)));
+    drop(clone);
+    within(running).await.unwrap().unwrap();
+    assert_eq!(client().get_job(&job.job_id).await.unwrap().state, JobState::Queued);
+}
+
+#[tokio::test]
+async fn passwords_and_the_token_are_masked_in_the_error_and_the_log() {
+    const LEAK: &str = "redis://:p@ss@h/0 https://h:80/a@b jdbc:x://h?user=u&Password=p?w&ssl=1;pwd=x and t0ken";
+    const MASKED: &str = "redis://:***@h/0 https://h:80/a@b jdbc:x://h?user=u&Password=***&ssl=1;pwd=*** and ***";
+    let job = a_job().await;
+    let with_token = Client::builder(given("AGWP_SERVER")).token_source(|| async { Ok("t0ken".into()) }).build().unwrap();
+    let (worker, mut events) = a_worker(&with_token, &job);
+
+    worker.build().unwrap().run_until(|_| async { Handled::Err(LEAK.into()) }, end_of_attempt(&mut events)).await.unwrap();
+
+    assert_eq!(client().get_job(&job.job_id).await.unwrap().last_error.unwrap().message.unwrap(), MASKED);
+    assert_eq!(client().get_job_log(&job.job_id).await.unwrap().data.unwrap(), format!("\nThe handler failed:\n{MASKED}\n").into_bytes());
 }
 
 #[tokio::test]
