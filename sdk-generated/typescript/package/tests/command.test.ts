@@ -32,6 +32,9 @@ const FILES = {
       else if (rejects === 'later') setTimeout(reject, 200);
       else await once(process, 'SIGUSR2');
     });`,
+  'declines.mjs': `${IMPORT} import { JobFailed } from '@agwp/sdk';
+    export const router = new Router().handle(defineJob({ queue: process.env.QUEUE }), (_payload, job) =>
+      Promise.all([job.step('charge', () => Promise.reject(new JobFailed('declined'))), job.children('parts', [{ queue: 'unserved' }])]));`,
   'waits.mjs': `${IMPORT} import { once } from 'node:events';
     setInterval(() => {}, 1000);
     export const router = ${ROUTER}.handle(defineJob({ queue: process.env.QUEUE + '.wait' }), async ({ forever }, job) => {
@@ -140,6 +143,15 @@ test('an_unhandled_rejection_fails_only_the_running_handler_that_caused_it', NOD
     ['passed', 'Error: no route to pg://app:***@db', 'passed'],
   );
   assert.doesNotMatch(command.output, /hunter2/);
+});
+
+test('a_step_that_fails_the_job_beside_children_prevents_the_release', NODE_ONLY, async (t) => {
+  const { jobId, queue } = await client.enqueueJob({ queue: aQueue() });
+  const command = start(t, 'declines.mjs', { QUEUE: queue });
+
+  await eventually('the end of the attempt', () => command.output.includes(jobId));
+
+  assert.deepEqual([(await client.getJob(jobId)).summary, (await client.listJobSteps(jobId)).steps], ['declined', []]);
 });
 
 test('a_rejected_token_exits_with_4', NODE_ONLY, async (t) => {

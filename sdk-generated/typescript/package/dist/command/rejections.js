@@ -22,6 +22,8 @@ export function containRejections(handler, onRejection) {
     return async (job) => {
         const attempt = { jobId: job.id };
         const outcome = await attempts.run(attempt, handler, job);
+        // Otherwise a pending call of children could release the claim during the next wait.
+        await job.finishSteps();
         // Node.js reports a rejection only after the pending promise callbacks have run.
         await nextTurn();
         if (attempt.rejection !== undefined) {

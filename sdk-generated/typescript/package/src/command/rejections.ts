@@ -27,6 +27,8 @@ export function containRejections(handler: JobHandler, onRejection: (reason: unk
   return async (job) => {
     const attempt: Attempt = { jobId: job.id };
     const outcome = await attempts.run(attempt, handler, job);
+    // Otherwise a pending call of children could release the claim during the next wait.
+    await job.finishSteps();
     // Node.js reports a rejection only after the pending promise callbacks have run.
     await nextTurn();
     if (attempt.rejection !== undefined) {
