@@ -27,8 +27,8 @@ public final class FanOutWorker {
   /** The squares of 1 to {@code count}, each computed by a child. */
   public record Squares(int count) {}
 
-  /** One child, with the attempt of the parent that requested it. */
-  public record Square(int number, long parentAttempt) {}
+  /** One child. Its label names the attempt of the parent that requested it. */
+  public record Square(int number) {}
 
   private FanOutWorker(String blockedStep) {
     this.blockedStep = blockedStep;
@@ -61,8 +61,8 @@ public final class FanOutWorker {
     before("prepare");
     job.step("prepare", () -> emit("ran", "prepare"));
     before("parts");
-    List<Job> children =
-        job.children("parts", IntStream.rangeClosed(1, count).mapToObj(number -> SQUARE.request(new Square(number, job.attempts()))).toList());
+    List<Job> children = job.children("parts",
+        IntStream.rangeClosed(1, count).mapToObj(number -> SQUARE.request(new Square(number)).addLabelsItem("attempt=" + job.attempts())).toList());
     return children.stream().map(child -> child.getResult().get("value")).toList();
   }
 

@@ -64,7 +64,8 @@ public final class JavaDriver {
   private void obey(JsonNode order) {
     switch (order.get("do").asText()) {
       case "start" -> start(order);
-      case "finish", "postpone", "burn", "step", "children" -> runningOf(order).ifPresent(handler -> handler.orders().add(order));
+      case "finish", "postpone", "burn", "step", "children", "step_beside_children" ->
+          runningOf(order).ifPresent(handler -> handler.orders().add(order));
       case "progress" -> runningOf(order)
           .ifPresent(handler -> handler.job().progress(order.get("percent").asInt(), order.path("message").asText(null)));
       case "log" -> runningOf(order).ifPresent(handler -> handler.job().log().print(order.get("text").asText()));
@@ -144,7 +145,7 @@ public final class JavaDriver {
     tell(event("claimed").put("job_id", job.id()).put("attempts", job.attempts()).put("fencing_token", job.attempts()));
     try {
       JsonNode order = next(mine, start);
-      for (; List.of("burn", "step", "children").contains(order.get("do").asText()); order = next(mine, start)) {
+      for (; List.of("burn", "step", "children", "step_beside_children").contains(order.get("do").asText()); order = next(mine, start)) {
         if (order.get("do").asText().equals("burn")) {
           burn(job, Path.of(order.get("until").asText()));
         } else if (!JavaSteps.execute(job, order, this::tell)) {

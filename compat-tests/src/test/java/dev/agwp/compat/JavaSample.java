@@ -8,21 +8,22 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The payload of the job type Sample of drivers.md. */
 final class JavaSample {
   public String field;
-  public BigDecimal amount;
-  public Double ratio;
-  public Long id;
-  public String text;
-  public Instant time;
-  public byte[] bytes;
-  public Map<String, Object> untyped;
-  public Action union;
-  public Topic subclass;
+  public @Nullable BigDecimal amount;
+  public @Nullable Double ratio;
+  public @Nullable Long id;
+  public @Nullable String text;
+  public @Nullable Instant time;
+  public byte @Nullable [] bytes;
+  public @Nullable Map<String, Object> untyped;
+  public @Nullable Action union;
+  public @Nullable Topic subclass;
   @JsonIgnore
-  public String excluded;
+  public @Nullable String excluded;
 
   @JsonTypeInfo(use = JsonTypeInfo.Id.DEDUCTION, defaultImpl = Subscribe.class)
   @JsonSubTypes(@JsonSubTypes.Type(Subscribe.class))

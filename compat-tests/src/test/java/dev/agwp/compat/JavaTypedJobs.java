@@ -37,11 +37,11 @@ import org.jspecify.annotations.Nullable;
 /** The typed job commands of drivers.md. {@link JavaDriver} loads this class only for those commands, because older SDKs lack the API. */
 final class JavaTypedJobs {
   private static final String SUMMARY = "found 2 problems";
-  private static final Map<String, JobType<JavaSample>> SAMPLE_TYPES = new HashMap<>();
+  private static final Map<String, JobType<JavaSample>> LENIENT_SAMPLE_TYPES = new HashMap<>();
 
   record Sum(long a, long b) {}
 
-  record Script(String action, String until, String key) {}
+  record Script(String action, @Nullable String until, @Nullable String key) {}
 
   record Quotient(long quotient, long remainder) {}
 
@@ -84,8 +84,11 @@ final class JavaTypedJobs {
           SigningKey key = SigningKey.ofPem(Files.readString(Path.of(script.key())));
           return signed.passed(result).withAttestation(JobStatement.passed(job).with("output", result).sign(key));
         })
-        .handle(JobType.of(order.get("sample_queue").asText(), JavaSample.class).strict(), (sample, job) -> sample.describe())
+        .handle(JobType.of(order.get("sample_queue").asText(), JavaSample.class), (sample, job) -> sample.describe())
         .handle(JobType.of(order.get("script_queue").asText(), Script.class), (script, job) -> run(script, job, onWait));
+    if (order.has("wire_queue")) {
+      new JavaWireTypes(router, order.get("wire_queue").asText()).register();
+    }
     try (AgwpClient client = client(order)) {
       Worker.builder(client, "typed", router.queues()).concurrency(2).leaseSeconds(3).grace(Duration.ofSeconds(order.get("grace_seconds").asInt()))
           .handler(router).runUntilSignal();
@@ -100,6 +103,10 @@ final class JavaTypedJobs {
       case "return_failed" -> Outcome.failed(SUMMARY);
       case "raise_failed" -> throw new JobFailedException(SUMMARY);
       case "error" -> throw new IOException("disk full");
+      case "leak" -> throw new IOException(script.key());
+      case "huge" -> "x".repeat(300_000);
+      case "nan" -> Double.NaN;
+      case "nul" -> "a\0b";
       case "trace" -> Span.current().getSpanContext().getTraceId();
       case "attest" -> Outcome.passed(null).withAttestation(JobStatement.passed(job).sign(SigningKey.ofPem(Files.readString(Path.of(script.key())))));
       case "wait" -> {
@@ -135,11 +142,11 @@ final class JavaTypedJobs {
       return switch (order.path("via").asText()) {
         case "outbox" -> body.put("row", type.outboxJson(sum, job -> job.sequenceKey("sums")));
         case "idempotent" -> {
-          AgwpClient idempotent = client.withIdempotentEnqueue();
-          body.put("job_id", idempotent.enqueueJob(request).getJobId());
-          idempotent.enqueueJobs(List.of(request, request));
+          body.put("job_id", client.enqueueJob(request).getJobId());
+          client.enqueueJobs(List.of(request, request));
           yield body;
         }
+        case "unidentified" -> body.put("job_id", client.withIdempotentEnqueue(false).enqueueJob(request).getJobId());
         default -> body.put("job_id",
             (order.has("priority") ? client.enqueueJob(request.priority(order.get("priority").asInt())) : client.enqueue(type, sum)).getJobId());
       };
@@ -147,10 +154,11 @@ final class JavaTypedJobs {
   }
 
   private static ObjectNode enqueueSample(JsonNode order, ObjectNode body) {
-    JobType<JavaSample> type = SAMPLE_TYPES.computeIfAbsent(order.get("queue").asText(), queue -> JobType.of(queue, JavaSample.class));
+    JobType<JavaSample> type = order.get("strict").asBoolean() ? JobType.of(order.get("queue").asText(), JavaSample.class)
+        : LENIENT_SAMPLE_TYPES.computeIfAbsent(order.get("queue").asText(), queue -> JobType.of(queue, JavaSample.class).strict(false));
     JavaSample sample = JavaSample.of(order.get("field").asText(), order.get("value").asText());
     try (AgwpClient client = client(order)) {
-      return body.put("job_id", client.enqueue(order.get("strict").asBoolean() ? type.strict() : type, sample).getJobId());
+      return body.put("job_id", client.enqueue(type, sample).getJobId());
     } catch (IllegalArgumentException rejected) {
       return body.put("rejected", rejected.getMessage());
     }

@@ -80,9 +80,9 @@ final class StepsEndToEndTest {
 
       assertThat(finished.getState()).isEqualTo(JobState.SUCCEEDED);
       assertThat(finished.getResult()).isEqualTo(Map.of("value", IntStream.rangeClosed(1, CHILDREN).mapToObj(number -> number * number).toList()));
-      assertThat(children(client)).allMatch(child -> jobId.equals(child.getParentId())).extracting(Job::getPayload)
-          .containsExactlyInAnyOrderElementsOf(
-              IntStream.rangeClosed(1, CHILDREN).mapToObj(number -> Map.<String, Object>of("number", number, "parentAttempt", 3)).toList());
+      assertThat(children(client)).allMatch(child -> jobId.equals(child.getParentId())).allMatch(child -> child.getLabels().contains("attempt=3"))
+          .extracting(Job::getPayload)
+          .containsExactlyInAnyOrderElementsOf(IntStream.rangeClosed(1, CHILDREN).mapToObj(n -> Map.<String, Object>of("number", n)).toList());
       List<AuditEvent> history = sealedHistory(client, jobId);
       assertThat(history).filteredOn(event -> Long.valueOf(2).equals(event.getAttempts())).extracting(AuditEvent::getKind)
           .as("the events of the stale claim").endsWith("job_lease_expired");

@@ -19,14 +19,14 @@ final class Enqueueing {
 
   private Enqueueing() {}
 
-  /** Returns a copy, because a caller who reuses a request means another job. */
+  /** Gives each job of a request an ID unless it has one, and returns whether all IDs are generated. */
   @SuppressWarnings("unchecked")
-  static Object withRequestIds(@Nullable Object request) {
-    Map<String, @Nullable Object> copy = throughJson(request);
-    for (Object job : copy.get("jobs") instanceof List<?> batch ? batch : List.of(copy)) {
-      ((Map<String, @Nullable Object>) job).putIfAbsent(REQUEST_ID, UUID.randomUUID().toString());
+  static boolean addRequestIds(Map<String, @Nullable Object> request) {
+    boolean allGenerated = true;
+    for (Object job : request.get("jobs") instanceof List<?> batch ? batch : List.of(request)) {
+      allGenerated &= ((Map<String, @Nullable Object>) job).putIfAbsent(REQUEST_ID, UUID.randomUUID().toString()) == null;
     }
-    return copy;
+    return allGenerated;
   }
 
   /** Returns a message as plain JSON values, with its decimals as they are written. */

@@ -81,7 +81,7 @@ public final class JobTypeWithResult<P, R extends @Nullable Object> {
   Object decode(@Nullable Map<String, @Nullable Object> stored) {
     JobCodec codec = jobType.codec();
     boolean nullable = !(resultType.type() instanceof Class<?> type && type.isPrimitive());
-    return AwaitedResult.decode(stored, nullable, (json, wrapped) -> codec.decode("result", json, wrapped, resultType),
-        value -> codec.encode("result", value));
+    return AwaitedResult.decode(stored, nullable,
+        (json, wrapped) -> codec.decode(wrapped ? "result.value" : "result", json, wrapped, resultType), value -> codec.encode("result", value));
   }
 }

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
@@ -141,22 +142,26 @@ final class Transport {
 
   <T> T carry(Call<T> call) {
     if (generatesRequestIds && call.enqueues()) {
-      return tries(call.withBody(Enqueueing.withRequestIds(call.requestBody())));
+      // A copy, because a caller who reuses a request means another job.
+      Map<String, Object> request = Enqueueing.throughJson(call.requestBody());
+      boolean allGenerated = Enqueueing.addRequestIds(request);
+      return tries(call.withBody(request), allGenerated);
     }
-    return call.isOfHolder() ? lostClaimTold(() -> tries(call)) : tries(call);
+    return call.isOfHolder() ? lostClaimTold(() -> tries(call, true)) : tries(call, !call.enqueues());
   }
 
   void close() {
     closed.countDown();
   }
 
-  private <T> T tries(Call<T> call) {
+  /** If the SDK has generated the request IDs, it is no error that a server ignores them. */
+  private <T> T tries(Call<T> call, boolean hasGeneratedIds) {
     long untilNanos = System.nanoTime() + (inAll == null ? Long.MAX_VALUE : inAll.toNanos());
     ServerVersionCheck.Probe probe = () -> getRoot(timeout(Duration.ZERO, untilNanos));
     versionCheck.checkBeforeSending(call, probe);
     for (int tries = 1;; tries++) {
       try {
-        return once(call, timeout(call.waitOfServer(), untilNanos), probe);
+        return once(call, timeout(call.waitOfServer(), untilNanos), probe, hasGeneratedIds);
       } catch (JsonProcessingException unwritable) {
         throw new NoAnswerException(Refusal.unavailable("not sent to " + server + ": " + unwritable.getMessage()), unwritable);
       } catch (UncheckedIOException noToken) {
@@ -188,7 +193,8 @@ final class Transport {
     }
   }
 
-  private <T> T once(Call<T> call, Duration timeout, ServerVersionCheck.Probe probe) throws ApiException, JsonProcessingException {
+  private <T> T once(Call<T> call, Duration timeout, ServerVersionCheck.Probe probe, boolean hasGeneratedIds)
+      throws ApiException, JsonProcessingException {
     HttpRequest.Builder request = call.request(base()).header(IgnoredFields.CONTRACT_HEADER, IgnoredFields.CONTRACT_VERSION).timeout(timeout);
     bearer.authorize(request);
     try {
@@ -202,7 +208,7 @@ final class Transport {
         throw new ApiException(status, "status " + status, answer.headers(), new String(answer.body(), StandardCharsets.UTF_8));
       }
       T result = call.read(reader, answer.body());
-      IgnoredFields.in(answer, call.name(), result, generatesRequestIds || !call.enqueues()).ifPresent(this::throwOrWarn);
+      IgnoredFields.in(answer, call.name(), result, hasGeneratedIds).ifPresent(this::throwOrWarn);
       return result;
     } catch (IOException noAnswer) {
       throw new ApiException(noAnswer);

@@ -230,16 +230,17 @@ public final class Worker implements AutoCloseable {
   }
 
   /**
-   * Claims and works until {@link #close()}, and returns when the worker has shut down. An error that stops the worker is also logged.
+   * Claims and works until {@link #close()}. An error that stops the worker is also logged. If an option allows the worker to abandon handlers, this
+   * method also waits for the end of the shutdown.
    *
-   * @throws AbandonedHandlerException after the shutdown, if the worker has ever left a handler running
+   * @throws AbandonedHandlerException if the worker has ever left a handler running
    * @throws AgwpException when the server refuses the claims themselves, for example for a queue name that is none, and as
    *     {@link AccessRefusedException} when it refuses the token
    * @throws UnfencedServerException when fencing is required and the server does not check it; handlers that run go on until close()
    */
   public void run() {
     claimUntilStopped();
-    if (closing) {
+    if (closing && (!options.cleanupTimeout().equals(NO_LIMIT) || options.maxAbandonedHandlers() > 0)) {
       awaitClosed();
     }
     requireNoAbandonedHandlers();

@@ -36,10 +36,10 @@ final class JobRouterTest {
   }
 
   @Test
-  void a_result_that_json_cannot_represent_is_retried() {
+  void a_result_that_json_cannot_represent_makes_the_job_dead() {
     assertThat(List.of(new Object(), Double.NaN, Map.of("ratios", new float[] {Float.POSITIVE_INFINITY}))).allSatisfy(value -> {
-      assertThat(returning(value).reason()).isEqualTo("handler_failed");
-      assertThat(returning(value).givesUp()).isFalse();
+      assertThat(returning(value).reason()).isEqualTo("invalid_result");
+      assertThat(returning(value).givesUp()).isTrue();
     });
   }
 
@@ -53,11 +53,11 @@ final class JobRouterTest {
   @Test
   void an_invalid_payload_is_final_and_the_message_names_the_cause() {
     Map<String, Map<String, Object>> payloads = Map.of(
-        "payload.divisor: Cannot deserialize", Map.of("dividend", 1, "divisor", "two"),
-        "payload.dividend: Cannot coerce", Map.of("dividend", 1.5, "divisor", 2),
+        "payload.divisor: expected int", Map.of("dividend", 1, "divisor", "two"),
+        "payload.dividend: expected int", Map.of("dividend", 1.5, "divisor", 2),
         "payload.dividend: ", Map.of("divisor", 2),
-        "payload.dividend: Numeric value", Map.of("dividend", Long.MAX_VALUE, "divisor", 2),
-        "divisor must not be 0", Map.of("dividend", 1, "divisor", 0));
+        "payload.dividend: is out of the range of int", Map.of("dividend", Long.MAX_VALUE, "divisor", 2),
+        "payload: rejected with IllegalArgumentException at " + Division.class.getName(), Map.of("dividend", 1, "divisor", 0));
 
     payloads.forEach((message, payload) -> {
       TestJob job = TestJob.of(new EnqueueJobRequest().queue("divide").payload(payload));

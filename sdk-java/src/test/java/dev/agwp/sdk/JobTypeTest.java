@@ -23,6 +23,8 @@ final class JobTypeTest {
 
   record Empty() {}
 
+  record Note(String text) {}
+
   @Test
   void a_payload_reaches_the_handler_unchanged() {
     JobType<Invoice> type = JobType.of(SharedServer.aName(), Invoice.class);
@@ -49,6 +51,18 @@ final class JobTypeTest {
 
       assertThat(jobs).extracting(job -> job.getPriority() + " " + job.getMaxAttempts()).containsExactly("0 2", "7 2");
     }
+  }
+
+  @Test
+  void an_outbox_row_that_the_server_would_reject_is_an_error() {
+    JobType<Note> type = JobType.of("q", Note.class);
+    Note valid = new Note("a");
+
+    assertThatIllegalArgumentException().isThrownBy(() -> type.outboxJson(new Note("a\0"))).withMessageContaining("payload: it contains U+0000");
+    assertThatIllegalArgumentException().isThrownBy(() -> type.outboxJson(new Note("x".repeat(300_000)))).withMessageContaining("limit is 262144");
+    assertThatIllegalArgumentException().isThrownBy(() -> type.outboxJson(valid, job -> job.uniqueKey("\0"))).withMessageContaining("U+0000");
+    assertThatIllegalArgumentException().isThrownBy(() -> type.outboxJson(valid, job -> job.sequenceKey(""))).withMessageContaining("sequence_key");
+    assertThatIllegalArgumentException().isThrownBy(() -> type.outboxJson(valid, job -> job.queue("two words"))).withMessageContaining("queue");
   }
 
   @Test

@@ -78,7 +78,7 @@ final class RoundTripTest {
 
   @Test
   void a_test_job_decodes_exact_decimals_with_any_mapper_and_keeps_doubles_where_they_are_exact() {
-    JobType<Invoice> type = JobType.of("q", Invoice.class).strict();
+    JobType<Invoice> type = JobType.of("q", Invoice.class);
     Invoice sent = new Invoice(TOTAL, Map.of("half", 0.5, "precise", PRECISE));
 
     assertThat(received(type, TestJob.of(type.request(sent)))).isEqualTo(sent);
@@ -88,8 +88,8 @@ final class RoundTripTest {
 
   @Test
   void each_decimal_option_of_the_client_keeps_its_untyped_values() {
-    assertThat(throughServer(builder -> builder)).containsExactly(TOTAL, 0.5, 0.1);
-    assertThat(throughServer(AgwpClient.Builder::exactDecimals)).containsExactly(TOTAL, 0.5, PRECISE);
+    assertThat(throughServer(builder -> builder.exactDecimals(false))).containsExactly(TOTAL, 0.5, 0.1);
+    assertThat(throughServer(builder -> builder)).containsExactly(TOTAL, 0.5, PRECISE);
     assertThat(throughServer(AgwpClient.Builder::verbatimDecimals)).containsExactly(TOTAL, new BigDecimal("0.5"), PRECISE);
   }
 
@@ -113,7 +113,7 @@ final class RoundTripTest {
 
   @Test
   void a_strict_type_accepts_what_arrives_unchanged_even_without_equals() {
-    JobType<Everything> type = JobType.of("q", Everything.class).strict();
+    JobType<Everything> type = JobType.of("q", Everything.class);
     Everything sent = new Everything();
     sent.tags.forEach(tag -> tag.cachedHash = 7);
 
@@ -122,7 +122,7 @@ final class RoundTripTest {
 
   @Test
   void a_strict_type_names_the_field_that_would_change_but_not_its_value() {
-    JobType<Untyped> type = JobType.of("q", Untyped.class).strict().withDefaults(job -> job.priority(1));
+    JobType<Untyped> type = JobType.of("q", Untyped.class).withDefaults(job -> job.priority(1));
 
     assertThatIllegalArgumentException().isThrownBy(() -> type.request(new Untyped(Map.of("ids", List.of(1, UUID.randomUUID())))))
         .withMessage(
@@ -130,13 +130,13 @@ final class RoundTripTest {
     assertThatIllegalArgumentException().isThrownBy(() -> type.request(new Untyped(Map.of(1, "a")))).withMessageEndingWith("with other keys");
     assertThatIllegalArgumentException()
         .isThrownBy(
-            () -> JobType.of("q", Meeting.class).strict().request(new Meeting(ZonedDateTime.parse("2027-01-02T03:04:05+01:00[Europe/Paris]"))))
+            () -> JobType.of("q", Meeting.class).request(new Meeting(ZonedDateTime.parse("2027-01-02T03:04:05+01:00[Europe/Paris]"))))
         .withMessageEndingWith("payload.start would arrive with another value");
   }
 
   @Test
   void equals_can_excuse_a_field_but_not_a_lost_subclass() {
-    JobType<Transfer> type = JobType.of("q", Transfer.class).strict();
+    JobType<Transfer> type = JobType.of("q", Transfer.class);
     Account cached = new Account();
     cached.cache = "filled";
 

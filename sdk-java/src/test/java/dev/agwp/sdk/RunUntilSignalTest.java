@@ -44,6 +44,16 @@ final class RunUntilSignalTest {
     }
   }
 
+  /** Takes the same arguments. Its handler cannot be interrupted. */
+  static final class StuckService {
+    public static void main(String[] args) {
+      Worker.builder(AgwpClient.builder(URI.create(args[0])).build(), "w", List.of(args[1])).grace(Duration.ZERO).handler(job -> {
+        System.out.println("handling");
+        return new CompletableFuture<Outcome>().join();
+      }).runUntilSignal();
+    }
+  }
+
   @AfterEach
   void stop() {
     if (process != null) {
@@ -54,7 +64,7 @@ final class RunUntilSignalTest {
 
   @Test
   void a_second_signal_ends_the_grace_period_and_a_signal_after_the_return_ends_the_jvm() throws IOException {
-    String jobId = start("--limit-modules=java.net.http,java.sql,jdk.unsupported", 3600);
+    String jobId = start(Service.class, "--limit-modules=java.net.http,java.sql,jdk.unsupported", 3600);
 
     Command.signal("TERM", process.toHandle());
     Command.signal("INT", process.toHandle());
@@ -67,12 +77,25 @@ final class RunUntilSignalTest {
 
   @Test
   void a_shutdown_hook_drains_the_worker_if_the_jvm_has_no_signal_api() throws IOException {
-    String jobId = start("--limit-modules=java.net.http,java.sql", 0);
+    String jobId = start(Service.class, "--limit-modules=java.net.http,java.sql", 0);
 
     Command.signal("TERM", process.toHandle());
 
     assertThat(process.onExit()).succeedsWithin(WITHIN);
     assertThat(client.getJob(jobId).getState()).isEqualTo(JobState.QUEUED);
+  }
+
+  @Test
+  void a_signal_after_the_grace_period_abandons_the_handler_and_fails_the_process() throws IOException {
+    String jobId = start(StuckService.class, "--limit-modules=java.net.http,java.sql,jdk.unsupported", 0);
+    Path output = directory.resolve("output");
+
+    Command.signal("TERM", process.toHandle());
+    await().atMost(WITHIN).untilAsserted(() -> assertThat(output).content().contains("worker w is waiting for handlers"));
+    Command.signal("TERM", process.toHandle());
+
+    assertThat(process.onExit()).succeedsWithin(WITHIN).extracting(Process::exitValue).isEqualTo(1);
+    assertThat(output).content().contains("job " + jobId + ": the handler is still running after the shutdown");
   }
 
   @Test
@@ -86,9 +109,9 @@ final class RunUntilSignalTest {
   }
 
   /** Returns the ID of the job that the new process is handling. */
-  private String start(String jvmOption, int graceSeconds) throws IOException {
+  private String start(Class<?> main, String jvmOption, int graceSeconds) throws IOException {
     String jobId = client.enqueueJob(new EnqueueJobRequest().queue(queue)).getJobId();
-    List<String> service = Command.java(jvmOption, "-cp", System.getProperty("java.class.path"), Service.class.getName(),
+    List<String> service = Command.java(jvmOption, "-cp", System.getProperty("java.class.path"), main.getName(),
         SharedServer.uri().toString(), queue, String.valueOf(graceSeconds));
     process =
         new ProcessBuilder(Command.interruptible(service)).redirectErrorStream(true).redirectOutput(directory.resolve("output").toFile()).start();

@@ -2,6 +2,7 @@ package dev.agwp.sdk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.core.type.TypeReference;
@@ -55,10 +56,10 @@ final class TestJobStepsTest {
   @Test
   void a_value_that_would_change_is_not_saved() throws Exception {
     for (Object value : List.of(Instant.EPOCH, Double.NaN, new Part(1), Map.of(1, "a"))) {
-      assertThatThrownBy(() -> job.step("export", Object.class, () -> value)).isInstanceOf(IllegalArgumentException.class)
+      assertThatThrownBy(() -> nextAttempt().step("export", Object.class, () -> value)).isInstanceOf(InvalidStepException.class)
           .hasMessageStartingWith("step export was not saved");
     }
-    assertThatThrownBy(() -> job.step("export", int.class, () -> null)).isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> nextAttempt().step("export", int.class, () -> null)).isInstanceOf(InvalidStepException.class);
 
     assertThat(job.step("export", Instant.class, () -> Instant.EPOCH)).isEqualTo(Instant.EPOCH);
   }
@@ -67,11 +68,43 @@ final class TestJobStepsTest {
   void a_stored_step_of_another_kind_is_an_error() throws Exception {
     job.step("export", String.class, () -> "done");
     job.children("parts", List.of());
-    ClaimedJob next = test.nextAttempt().claimed();
 
-    assertThatThrownBy(() -> next.step("export", Part.class, () -> new Part(1))).hasMessageContaining("stored value of step export is not a");
-    assertThatThrownBy(() -> next.step("parts", () -> {})).hasMessageContaining("was saved with children");
-    assertThatThrownBy(() -> next.children("export", List.of())).hasMessageContaining("was saved with a value");
+    assertThatThrownBy(() -> nextAttempt().step("export", Part.class, () -> new Part(1)))
+        .hasMessage("the stored value of step export does not fit its type: value: expected Part");
+    assertThatThrownBy(() -> nextAttempt().step("parts", () -> {})).hasMessageContaining("was saved with children");
+    assertThatThrownBy(() -> nextAttempt().children("export", List.of())).hasMessageContaining("was saved with a value");
+  }
+
+  @Test
+  void an_invalid_step_ends_the_job_even_if_the_handler_catches_it() {
+    Outcome outcome = test.run(claimed -> {
+      Throwable fatal = catchThrowable(() -> claimed.step("ratio", double.class, () -> Double.NaN));
+      assertThatThrownBy(() -> claimed.step("next", () -> claimed.log().print("ran"))).isSameAs(fatal);
+      return Outcome.passed(null);
+    });
+
+    assertThat(outcome).isEqualTo(Outcome.giveUp("invalid_step", "step ratio was not saved: NaN is not a JSON number"));
+    assertThat(test.log()).isEmpty();
+  }
+
+  @Test
+  void children_are_matched_with_the_requests_of_each_attempt() {
+    test.withChildren(child -> Outcome.passed(null));
+    List<Job> children = job.children("parts", List.of(part(1), part(2), REQUEST));
+
+    assertThat(nextAttempt().children("parts", List.of(part(2.0), new EnqueueJobRequest().queue("q").payload(Map.of()), part(1L))))
+        .containsExactly(children.get(1), children.get(2), children.get(0));
+    assertThatThrownBy(() -> nextAttempt().children("parts", List.of(part(1), part(true)))).isInstanceOf(InvalidStepException.class)
+        .hasMessageStartingWith("the children of step parts differ from the stored ones: jobs[1] (queue q, no type) is not stored; the stored child "
+            + children.get(1).getJobId() + " (queue q, no type) is not requested (and 1 more)");
+  }
+
+  private static EnqueueJobRequest part(Object number) {
+    return new EnqueueJobRequest().queue("q").payload(Map.of("n", number));
+  }
+
+  private ClaimedJob nextAttempt() {
+    return test.nextAttempt().claimed();
   }
 
   @Test

@@ -34,14 +34,14 @@ final class TestJobTest {
   void a_strict_type_fails_for_what_the_server_would_reject() {
     Map.of(LONGEST + "x", "result: it has 262145 bytes", "a\0", "result: it contains U+0000", Map.of("\ud800", 1), "unpaired surrogate", nested(64),
         "nested deeper than 64", Outcome.failed("x".repeat(4097)), "summary or message: it is longer than 4096")
-        .forEach((returned, message) -> assertThatExceptionOfType(AssertionError.class).isThrownBy(() -> run(type.strict(), returned))
+        .forEach((returned, message) -> assertThatExceptionOfType(AssertionError.class).isThrownBy(() -> run(type, returned))
             .withMessageContaining(message));
-    assertThat(List.of(LONGEST, "\\u0000", nested(63))).allSatisfy(returned -> assertThat(run(type.strict(), returned).result()).isNotNull());
+    assertThat(List.of(LONGEST, "\\u0000", nested(63))).allSatisfy(returned -> assertThat(run(type, returned).result()).isNotNull());
   }
 
   @Test
   void a_strict_job_fails_for_an_untyped_handler_too() {
-    TestJob job = TestJob.of(new EnqueueJobRequest().queue("q").payload(Map.of("name", "\0"))).strict();
+    TestJob job = TestJob.of(new EnqueueJobRequest().queue("q").payload(Map.of("name", "\0")));
 
     assertThatExceptionOfType(AssertionError.class).isThrownBy(() -> job.run(claimed -> Outcome.passed(null)))
         .withMessage("the server would reject the payload: it contains U+0000 or an unpaired surrogate");
@@ -49,12 +49,12 @@ final class TestJobTest {
 
   @Test
   @ResourceLock(Resources.SYSTEM_ERR)
-  void otherwise_it_warns_and_returns_the_outcome() {
+  void a_type_that_is_not_strict_warns_and_returns_what_a_worker_would_report() {
     PrintStream original = System.err;
     ByteArrayOutputStream errors = new ByteArrayOutputStream();
     System.setErr(new PrintStream(errors, true, StandardCharsets.UTF_8));
     try {
-      assertThat(run(type, "a\0").result()).containsEntry("value", "a\0");
+      assertThat(run(type.strict(false), "a\0").reason()).isEqualTo("invalid_result");
     } finally {
       System.setErr(original);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import dev.agwp.sdk.model.Job;
+import dev.agwp.sdk.nullness.Nullable;
 import dev.agwp.sdk.testing.SharedServer;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -18,7 +19,7 @@ final class TypedResultsTest {
 
   record Box(Integer value) {}
 
-  record Receipt(String text, BigDecimal total) {}
+  record Receipt(@Nullable String text, @Nullable BigDecimal total) {}
 
   private static final Order ORDER = new Order(1);
 
@@ -85,12 +86,12 @@ final class TypedResultsTest {
   }
 
   @Test
-  void a_result_that_would_not_arrive_as_sent_fails_the_attempt() {
+  void a_result_that_would_not_arrive_as_sent_makes_the_job_dead() {
     Outcome ambiguous = TestJob.of(orders.request(ORDER)).run(new JobRouter().handle(orders.returning(Object.class), (order, job) -> 14));
     Outcome missing =
         TestJob.of(orders.request(ORDER)).run(new JobRouter().handleOutcome(orders.returning(int.class), (order, job) -> Outcome.passed("done")));
 
-    assertThat(List.of(ambiguous, missing)).extracting(Outcome::reason).containsOnly("handler_failed");
+    assertThat(List.of(ambiguous, missing)).extracting(Outcome::reason).containsOnly("invalid_result");
     assertThat(ambiguous.text()).contains("the result for queue " + orders.queue() + " would not arrive as sent");
     assertThat(missing.text()).contains("there is no result, and the result type cannot be null");
   }

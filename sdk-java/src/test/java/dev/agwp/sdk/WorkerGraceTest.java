@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.sdk.testing.FaultProxy.Fault;
-import dev.agwp.testing.Thorough;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -72,12 +71,11 @@ final class WorkerGraceTest extends WorkerOnServer {
   }
 
   @Test
-  @Thorough
   void a_handler_that_outlasts_the_close_finds_its_claim_lost() {
     enqueue(1);
     CompletableFuture<ClaimedJob> held = new CompletableFuture<>();
     CompletableFuture<Outcome> atLast = new CompletableFuture<>();
-    run(builder(60).handler(job -> {
+    run(builder(60).cleanupTimeout(Duration.ofMillis(100)).handler(job -> {
       held.complete(job);
       return atLast.join();
     }));

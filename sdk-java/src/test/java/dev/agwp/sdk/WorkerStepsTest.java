@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -106,12 +108,59 @@ final class WorkerStepsTest extends WorkerOnServer {
   }
 
   @Test
-  void a_rejected_step_fails_the_attempt() {
-    String jobId = enqueue(new EnqueueJobRequest().maxAttempts(1L));
+  void a_value_that_cannot_be_stored_makes_the_job_dead_without_a_retry() {
+    String jobId = enqueue(1).get(0);
 
     run(builder(60).handler(job -> Outcome.passed(job.step("large", String.class, () -> "x".repeat(70_000)))));
 
-    assertThat(awaitState(jobId, JobState.DEAD).getLastError().getMessage()).startsWith(AgwpException.class.getName());
-    assertThat(proxy.count("/steps ")).isEqualTo(1);
+    Job dead = awaitState(jobId, JobState.DEAD);
+    assertThat(dead.getLastError().getReason()).isEqualTo("invalid_step");
+    assertThat(dead.getAttempts()).isEqualTo(1);
+  }
+
+  @Test
+  void an_untyped_result_that_cannot_be_stored_makes_the_job_dead_without_a_retry() {
+    List<Object> results = List.of(new Object(), new double[] {Double.NaN}, "a\0");
+    List<String> jobIds = IntStream.range(0, results.size()).mapToObj(n -> enqueue(new EnqueueJobRequest().payload(Map.of("n", n)))).toList();
+
+    run(builder(60).handler(job -> Outcome.passed(null).withResult(Map.of("value", results.get((int) job.payload().get("n"))))));
+
+    assertThat(jobIds).map(jobId -> awaitState(jobId, JobState.DEAD))
+        .allMatch(dead -> dead.getAttempts() == 1 && dead.getLastError().getReason().equals("invalid_result"));
+  }
+
+  @Test
+  void a_failed_handler_is_reported_after_its_running_step_has_been_saved() {
+    String jobId = enqueue(new EnqueueJobRequest().maxAttempts(2L));
+
+    run(builder(60).handler(job -> {
+      if (job.attempts() > 1) {
+        return Outcome.passed(job.step("slow", String.class, () -> "repeated"));
+      }
+      CountDownLatch started = new CountDownLatch(1);
+      new Thread(new FutureTask<>(() -> job.step("slow", String.class, () -> {
+        started.countDown();
+        Thread.sleep(500);
+        return "once";
+      }))).start();
+      started.await();
+      return Outcome.retry("again", null, Duration.ZERO);
+    }));
+
+    assertThat(awaitState(jobId, JobState.SUCCEEDED).getSummary()).isEqualTo("once");
+  }
+
+  @Test
+  void a_step_can_wait_for_children_itself() {
+    String jobId = enqueue(1).get(0);
+
+    run(builder(60).handler(job -> {
+      if (job.job().getParentId() == null) {
+        job.step("outer", () -> job.children("parts", List.of(new EnqueueJobRequest().queue(queue))));
+      }
+      return Outcome.passed(null);
+    }));
+
+    awaitState(jobId, JobState.SUCCEEDED);
   }
 }

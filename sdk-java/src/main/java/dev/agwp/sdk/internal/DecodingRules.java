@@ -9,12 +9,10 @@ import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import dev.agwp.sdk.nullness.NullMarked;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /** The rules by which a typed value arrives unchanged or not at all, and the messages of their errors. Public only for the Kotlin SDK. */
-@NullMarked
 public final class DecodingRules {
   private DecodingRules() {}
 
@@ -40,7 +38,8 @@ public final class DecodingRules {
 
   /** Makes the mapper reject conversions between kinds of JSON values, and returns it. */
   public static ObjectMapper apply(ObjectMapper mapper) {
-    return mapper.enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES, DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+    return mapper.enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES, DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS,
+        DeserializationFeature.FAIL_ON_INVALID_SUBTYPE)
         .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT, DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
         .registerModule(new SimpleModule("agwp-exact-scalars").setDeserializerModifier(new ExactScalar.Modifier()));
   }

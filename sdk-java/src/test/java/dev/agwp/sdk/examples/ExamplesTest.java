@@ -30,17 +30,15 @@ import org.junit.jupiter.api.io.TempDir;
 final class ExamplesTest {
 
   @Test
-  void the_examples_of_the_readme_work_together(@TempDir Path folder) throws IOException {
-    Path file = Files.writeString(folder.resolve("a.txt"), "one\ntwo\n");
+  void the_examples_of_the_readme_work_together(@TempDir Path folder) {
     try (HostedServer server = HostedServer.start(folder); AgwpClient client = AgwpClient.builder(server.uri()).build()) {
-      Job job = ProducerExample.enqueue(server.uri(), file.toString());
-      assertThat(ProducerExample.enqueue(server.uri(), file.toString()).getJobId()).isEqualTo(job.getJobId());
-      try (Worker worker = WorkerExample.worker(server.uri())) {
+      Job job = TypedJobsExample.enqueue(client).get(0);
+      try (Worker worker = WorkerExample.worker(server.uri(), TypedJobsExample.router())) {
         new Thread(worker::run).start();
 
         Job ended = await().until(() -> client.getJob(job.getJobId()), now -> JobState.SUCCEEDED.equals(now.getState()));
 
-        assertThat(ended.getSummary()).isEqualTo("2 lines");
+        assertThat(TypedJobsExample.REVIEW.resultOf(ended)).isEqualTo("first".length());
       }
     }
   }

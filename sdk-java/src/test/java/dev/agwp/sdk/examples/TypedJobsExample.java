@@ -14,7 +14,7 @@ final class TypedJobsExample {
   // tag::type
   record Review(String text) {}
 
-  static final JobTypeWithResult<Review, Integer> REVIEW = JobType.of("texts", Review.class).named("review").strict().returning(int.class);
+  static final JobTypeWithResult<Review, Integer> REVIEW = JobType.of("texts", Review.class).named("review").returning(int.class);
   // end::type
 
   private TypedJobsExample() {}

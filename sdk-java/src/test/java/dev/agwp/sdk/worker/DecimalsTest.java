@@ -20,12 +20,12 @@ final class DecimalsTest {
   private final String queue = SharedServer.aName();
 
   @Test
-  void a_client_rounds_them_unless_it_is_told_not_to() {
-    try (AgwpClient usual = AgwpClient.builder(SharedServer.uri()).build();
-        AgwpClient exact = AgwpClient.builder(SharedServer.uri()).exactDecimals().build()) {
-      String jobId = enqueue(usual);
+  void a_client_rounds_them_only_on_request() {
+    try (AgwpClient rounding = AgwpClient.builder(SharedServer.uri()).exactDecimals(false).build();
+        AgwpClient exact = AgwpClient.builder(SharedServer.uri()).build()) {
+      String jobId = enqueue(rounding);
 
-      assertThat(usual.getJob(jobId).getPayload()).containsEntry("n", List.of(12345678901234568.0, Double.POSITIVE_INFINITY, 0.1));
+      assertThat(rounding.getJob(jobId).getPayload()).containsEntry("n", List.of(12345678901234568.0, Double.POSITIVE_INFINITY, 0.1));
       assertThat(exact.withTriesMax(1).getJob(jobId).getPayload()).containsEntry("n", List.of(NUMBERS.get(0), NUMBERS.get(1), 0.1));
     }
   }
