@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from enum import Enum
-from typing import Any, cast
+from typing import Any
 
 from pydantic_core import SchemaValidator, core_schema
 
@@ -84,8 +84,8 @@ class JsonKinds:
         self.has_plain_bytes |= kind == "bytes" and config.get("val_json_bytes", "utf8") == "utf8"
         return _ANY if schema.get("strict") is False or _accepts_numbers(kind, {**config, **schema}) else _SCALARS[kind]
 
-    def _object(self, fields: Any, config: Mapping[str, Any]) -> Schema:
-        by_name: dict[str, Schema] = {field["name"]: field for field in cast("list[Schema]", fields)} if isinstance(fields, list) else fields
+    def _object(self, fields: list[Schema] | dict[str, Schema], config: Mapping[str, Any]) -> Schema:
+        by_name: dict[str, Schema] = {field["name"]: field for field in fields} if isinstance(fields, list) else fields
         converted = {
             name: core_schema.typed_dict_field(
                 self._convert(field["schema"], config),

@@ -35,7 +35,7 @@ def unset_nones(value: Any) -> Any:
     if issubclass(kind, dict):
         members = value.items()
     elif issubclass(kind, (list, tuple)):
-        members = enumerate(value)
+        members = enumerate(cast("list[object]", value))
     elif issubclass(kind, RootModel):
         return unset_nones(value.root)
     elif issubclass(kind, BaseModel):
