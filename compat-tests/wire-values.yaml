@@ -72,9 +72,9 @@ bytes:
     '': ['""']
     '68656c6c6f': ['"aGVsbG8="']
     'fbff00': ['"+/8A"']
-  rejected: [absent, '4242', '"secret!"']
+  rejected: ['4242', '"secret!"']
   either:
-    '': ['null']
+    '': [absent, 'null']
     '0102': ['[1, 2]']
 list:
   arrives:
