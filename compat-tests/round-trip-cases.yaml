@@ -20,7 +20,7 @@
 - {name: a string with escapes, field: text, value: "<\"é\\\n\U0001F600>", json: '"<\"é\\\n\ud83d\ude00>"'}
 - {name: a string that looks like a time, field: text, value: '2027-01-02T03:04:05.678Z', json: '"2027-01-02T03:04:05.678Z"'}
 - {name: an instant, field: time, value: '1798859045678', json: '"2027-01-02T03:04:05.678Z"'}
-- {name: bytes, field: bytes, value: raw, rejected_by: [typescript]}
+- {name: bytes, field: bytes, value: raw}
 - {name: the second of two variants with equal fields, field: union, value: news, rejected_by: all}
 - {name: a subclass with a field of its own, field: subclass, value: news, rejected_by: all, except: [go, rust, typescript]}
 - {name: a field that is excluded from JSON, field: excluded, value: secret, rejected_by: all, except: [typescript]}
