@@ -54,7 +54,8 @@ final class ChildMatching {
       }
     }
     List<String> notRequested = new ArrayList<>();
-    unmatched.forEach((key, left) -> left.forEach(child -> notRequested.add("the stored child " + child.getJobId() + " " + key + " is not requested")));
+    unmatched.forEach(
+        (key, left) -> left.forEach(child -> notRequested.add("the stored child " + child.getJobId() + " " + key + " is not requested")));
     if (notStored.isEmpty() && notRequested.isEmpty()) {
       return ordered;
     }

@@ -246,7 +246,7 @@ public final class Worker implements AutoCloseable {
     requireNoAbandonedHandlers();
   }
 
-  /** Whether the worker has ever left a handler running, because of a signal, {@link Builder#cleanupTimeout} or {@link Builder#maxAbandonedHandlers}. */
+  /** Whether the worker has ever left a handler running, because of a signal, the cleanup timeout or {@link Builder#maxAbandonedHandlers}. */
   public boolean hasAbandonedHandlers() {
     return attempts.runner().hasAbandoned();
   }
@@ -319,8 +319,8 @@ public final class Worker implements AutoCloseable {
   }
 
   /**
-   * Processes jobs until SIGTERM, SIGINT or {@link #close()}, and returns when the worker has shut down. A signal during the grace period ends it, and
-   * one after it abandons the remaining handlers. While this method runs, the two signals do not end the JVM.
+   * Processes jobs until SIGTERM, SIGINT or {@link #close()}, and returns when the worker has shut down. A signal during the grace period ends it,
+   * and one after it abandons the remaining handlers. While this method runs, the two signals do not end the JVM.
    *
    * <p>If the JVM shuts down, a shutdown hook drains the worker. That also covers signals where the JVM lacks the module {@code jdk.unsupported}.
    *

@@ -232,13 +232,24 @@ final class AgwpClientTest {
   }
 
   @Test
-  void an_enqueue_is_repeated_after_a_lost_answer_only_with_a_unique_key() {
+  void an_enqueue_makes_one_job_after_a_lost_response() {
     dropFirst("POST /v1/jobs ", Fault.DROP_ANSWER);
-    assertThatThrownBy(() -> client.enqueueJob(new EnqueueJobRequest().queue(queue))).isInstanceOf(NoAnswerException.class);
+
+    client.enqueueJob(new EnqueueJobRequest().queue(queue));
+
+    assertThat(proxy.count("POST /v1/jobs ")).isEqualTo(2);
+    assertThat(client.listJobs(new ListJobsQuery().queue(queue)).getJobs()).hasSize(1);
+  }
+
+  @Test
+  void without_request_ids_an_enqueue_is_repeated_after_a_lost_response_only_with_a_unique_key() {
+    AgwpClient unidentified = client.withIdempotentEnqueue(false);
+    dropFirst("POST /v1/jobs ", Fault.DROP_ANSWER);
+    assertThatThrownBy(() -> unidentified.enqueueJob(new EnqueueJobRequest().queue(queue))).isInstanceOf(NoAnswerException.class);
     assertThat(proxy.count("POST /v1/jobs ")).isEqualTo(1);
 
     dropFirst("POST /v1/jobs ", Fault.DROP_ANSWER);
-    client.enqueueJob(new EnqueueJobRequest().queue(queue).uniqueKey("k"));
+    unidentified.enqueueJob(new EnqueueJobRequest().queue(queue).uniqueKey("k"));
 
     assertThat(proxy.count("POST /v1/jobs ")).isEqualTo(3);
     assertThat(client.listJobs(new ListJobsQuery().queue(queue)).getJobs()).hasSize(2);

@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.nullness.Nullable;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,6 +48,8 @@ final class DecodingRulesTest {
     public double @Nullable [] ratios;
     public @Nullable LocalDate day;
     public @Nullable UUID id;
+    @JsonFormat(shape = JsonFormat.Shape.STRING)
+    public @Nullable BigDecimal price;
     public @Nullable Map<String, List<Line>> lines;
     public @Nullable Code code;
     public @Nullable Shape shape;
@@ -116,6 +119,7 @@ final class DecodingRulesTest {
       {'ratios': [1, '4242']}                   | payload.ratios[1]: expected Double
       {'ratios': [1, null]}                     | payload.ratios[1]: expected double
       {'day': 4242}                             | payload.day: expected LocalDate
+      {'price': ''}                             | payload.price: expected BigDecimal
       {'id': '4242'}                            | payload.id: expected UUID
       {'lines': {'a': [{'item': 'x'}, null]}}   | payload.lines.a[1]: is null
       {'lines': {'a': [{'itme': '4242'}]}}      | payload.lines.a[0].item: is missing or null

@@ -23,7 +23,7 @@ final class WorkerShutdownTest extends WorkerOnServer {
   @Test
   void close_returns_after_the_handler_has_finished_under_a_renewed_lease() {
     String jobId = enqueue(1).get(0);
-    start(builder(3));
+    FutureTask<Void> run = start(builder(3));
     FutureTask<Void> close = new FutureTask<>(worker::close, null);
 
     new Thread(close).start();
@@ -33,6 +33,7 @@ final class WorkerShutdownTest extends WorkerOnServer {
     endHandler();
 
     assertThat(close).succeedsWithin(WITHIN);
+    assertThat(run).succeedsWithin(WITHIN);
     assertThat(producer.getJob(jobId).getState()).isEqualTo(JobState.SUCCEEDED);
   }
 

@@ -68,13 +68,14 @@ final class ExactScalar extends DelegatingDeserializer {
     JsonDeserializer<?> exact = super.createContextual(context, property);
     JsonFormat.Value format = findFormatOverrides(context, property, handledType());
     // A field that declares its format is read in that format.
-    return format.hasShape() || format.hasPattern() ? exact.getDelegatee() : exact;
+    return format.hasShape() || format.hasPattern()
+        ? new ExactScalar(exact.getDelegatee(), new Rule(handledType().getSimpleName(), token -> true, null)) : exact;
   }
 
   @Override
   public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
     Object value = rule.accepts().test(parser.currentToken()) ? read(parser, context) : null;
-    boolean overflowed = (value instanceof Byte small && small.intValue() != parser.getIntValue())
+    boolean overflowed = (value instanceof Byte small && parser.isExpectedNumberIntToken() && small.intValue() != parser.getIntValue())
         || ((value instanceof Double || value instanceof Float) && Double.isInfinite(((Number) value).doubleValue()));
     if (value == null || overflowed) {
       throw new DecodingRules.Violation("expected " + rule.expected());

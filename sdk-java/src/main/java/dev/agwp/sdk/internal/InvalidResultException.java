@@ -1,6 +1,6 @@
 package dev.agwp.sdk.internal;
 
-/** A handler's result cannot be stored. If it escapes the handler, the job becomes dead with {@code invalid_result}. Public only for the Kotlin SDK. */
+/** A handler's result cannot be stored. If this exception escapes the handler, the job becomes dead. Public only for the Kotlin SDK. */
 public final class InvalidResultException extends IllegalArgumentException {
   /** The reason in the job's {@code last_error}. */
   public static final String REASON = "invalid_result";

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class StepsExampleTest {
   record Document(String path) {}
 
-  private static final JobTypeWithResult<Document, Integer> REVIEW_FILE = JobType.of("texts", Document.class).named("review-file").returning(int.class);
+  private static final JobTypeWithResult<Document, Integer> REVIEW_FILE =
+      JobType.of("texts", Document.class).named("review-file").returning(int.class);
 
   @TempDir
   private Path directory;
