@@ -17,9 +17,12 @@ import java.util.stream.Collectors;
 /** The wire types of drivers.md. */
 final class JavaWireTypes {
   enum Color {
-    @JsonProperty("red") RED,
-    @JsonProperty("green") GREEN,
-    @JsonProperty("blue") BLUE
+    @JsonProperty("red")
+    RED,
+    @JsonProperty("green")
+    GREEN,
+    @JsonProperty("blue")
+    BLUE
   }
 
   interface Payload<T> {
