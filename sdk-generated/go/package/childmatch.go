@@ -25,13 +25,16 @@ func keyOfChild(queue string, jobType, name *string, payload Object) childKey {
 	return childKey{queue, orEmpty(jobType), orEmpty(name), string(canonical)}
 }
 
-// canonicalValue returns a copy of a decoded JSON value in which equal numbers have the same spelling, and a nil object is empty.
+// canonicalValue returns a copy of a decoded JSON value in which equal numbers have the same spelling, a nil object is empty, and
+// null members are absent, as they are before an optional field is added.
 func canonicalValue(value any) any {
 	switch value := value.(type) {
 	case map[string]any:
 		members := make(map[string]any, len(value))
 		for name, member := range value {
-			members[name] = canonicalValue(member)
+			if member != nil {
+				members[name] = canonicalValue(member)
+			}
 		}
 		return members
 	case []any:

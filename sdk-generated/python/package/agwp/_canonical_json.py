@@ -14,14 +14,17 @@ _SURROGATE = re.compile("[\ud800-\udfff]")
 _PLAIN_EXPONENTS = range(-6, 21)
 
 
-def canonical_json(value: object, literals: Literals) -> str:
+def canonical_json(value: object, literals: Literals, *, omit_nulls: bool = False) -> str:
     """``value`` is parsed JSON, and ``literals`` has the text of its decimals. Raises ``ValueError`` for NaN or an infinity."""
     if isinstance(value, dict):
         members = cast("dict[str, object]", value)
-        keys = sorted(members, key=lambda key: key.encode("utf-16-be", "surrogatepass"))
-        return "{" + ",".join(f"{canonical_json(key, literals)}:{canonical_json(members[key], literals)}" for key in keys) + "}"
+        present = [key for key, member in members.items() if member is not None or not omit_nulls]
+        keys = sorted(present, key=lambda key: key.encode("utf-16-be", "surrogatepass"))
+        return (
+            "{" + ",".join(f"{canonical_json(key, literals)}:{canonical_json(members[key], literals, omit_nulls=omit_nulls)}" for key in keys) + "}"
+        )
     if isinstance(value, list):
-        return "[" + ",".join(canonical_json(item, literals) for item in cast("list[object]", value)) + "]"
+        return "[" + ",".join(canonical_json(item, literals, omit_nulls=omit_nulls) for item in cast("list[object]", value)) + "]"
     if isinstance(value, (int, float)) and not isinstance(value, bool):
         return _number(exact_decimal(value, literals))
     return _SURROGATE.sub(lambda match: f"\\u{ord(match[0]):04x}", json.dumps(value, ensure_ascii=False))

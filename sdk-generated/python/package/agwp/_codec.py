@@ -54,14 +54,22 @@ class Codec(Generic[T]):
     def encode(self, value: T) -> object:
         """Returns the value as JSON. If that decodes to another value, raises ``ValueError`` in strict mode, and otherwise warns once."""
         try:
-            encoded = self._dump(value)
+            unset = unset_nones(value)
+            encoded = self._dump(value, unset)
             decoded = self.decode(encoded, {})
+            if unset and decoded != value:
+                # The omitted fields may be all that distinguishes the members of a union.
+                complete = self._dump(value, None)
+                if (exact := self.decode(complete, {})) == value:
+                    encoded, decoded = complete, exact
         except ValidationError as invalid:
             raise ValueError(f"the {self._field} for queue {self._queue} would not decode: {problems_of(invalid, self._field)}") from None
         except (PydanticSerializationError, UnicodeError, RecursionError) as error:
             raise ValueError(f"the {self._field} for queue {self._queue} cannot be encoded: {mask_secrets(str(error))}") from None
         # A field of type Any can change its Python type, as from UUID to str, and still have the same JSON. So does a secret, which pydantic masks.
-        if decoded != value and (_unordered(self._dump(decoded)) != _unordered(encoded) or _MASKED_SECRET in json.dumps(encoded)):
+        if decoded != value and (
+            _unordered(self._dump(decoded, unset_nones(decoded))) != _unordered(encoded) or _MASKED_SECRET in json.dumps(encoded)
+        ):
             raise ValueError(f"a worker would decode another {self._field} for queue {self._queue}; check for secret types and one-way aliases")
         if not self._warned and (changed := self.difference(value, decoded)):
             problem = f"the {self._field} for queue {self._queue} would not arrive as sent: {changed}"
@@ -110,8 +118,8 @@ class Codec(Generic[T]):
         quoted = quote_decimals(encoded, self._adapter.dump_python(value, by_alias=True, round_trip=True, warnings=False), literals)
         return quote_decimals(quoted, _attributes(value), literals)
 
-    def _dump(self, value: T) -> object:
-        options: dict[str, Any] = {"by_alias": True, "round_trip": True, "exclude": unset_nones(value)}
+    def _dump(self, value: T, exclude: Any) -> object:
+        options: dict[str, Any] = {"by_alias": True, "round_trip": True, "exclude": exclude}
         encoded = self._adapter.dump_python(value, mode="json", warnings="error", **options)
         if self._kinds.has_sets:
             # A set of models has no Python dump.

@@ -82,7 +82,9 @@ class JsonKinds:
     def _scalar(self, schema: Schema, config: Mapping[str, Any]) -> Schema:
         kind = schema["type"]
         self.has_plain_bytes |= kind == "bytes" and config.get("val_json_bytes", "utf8") == "utf8"
-        return _ANY if schema.get("strict") is False or _accepts_numbers(kind, {**config, **schema}) else _SCALARS[kind]
+        # A field with its own serializer, such as an ID that is written as a string, must read what it writes.
+        is_custom = schema.get("strict") is False or "serialization" in schema
+        return _ANY if is_custom or _accepts_numbers(kind, {**config, **schema}) else _SCALARS[kind]
 
     def _object(self, fields: list[Schema] | dict[str, Schema], config: Mapping[str, Any]) -> Schema:
         by_name: dict[str, Schema] = {field["name"]: field for field in fields} if isinstance(fields, list) else fields

@@ -15,7 +15,7 @@ from uuid import UUID
 
 import agwp
 from agwp.testing import claimed_job, run_handler
-from pydantic import Base64Bytes, BaseModel, BeforeValidator, ConfigDict, Field, create_model, model_validator
+from pydantic import Base64Bytes, BaseModel, BeforeValidator, ConfigDict, Field, PlainSerializer, create_model, model_validator
 from support import SERVER, Proxy, a_queue
 from typing_extensions import NotRequired, TypedDict
 
@@ -164,6 +164,18 @@ class EncodingTest(unittest.TestCase):
         self.assertEqual([{"name": None, "retries": 3}], sent)
         self.assertNotIn("email", job_type(list[Patch]).decode({"value": sent}).value[0].model_fields_set)
         self.assertEqual({"value": sent}, agwp.Outcome.passed(result=patches).result)
+
+    def test_an_unset_field_is_sent_if_it_selects_the_member_of_a_union(self) -> None:
+        class Card(BaseModel):
+            last4: Optional[str] = None
+
+        class Bank(BaseModel):
+            iban: Optional[str] = None
+
+        self.assertEqual({"iban": None}, encoded(Union[Card, Bank], Bank()))
+
+    def test_a_field_reads_what_its_own_serializer_writes(self) -> None:
+        self.assertEqual("7", encoded(Annotated[int, PlainSerializer(str, when_used="json")], 7))
 
     def test_a_set_has_the_same_order_in_every_process(self) -> None:
         self.assertEqual([list("abcdefgh")], encoded(list[set[str]], [set("hgfedcba")]))

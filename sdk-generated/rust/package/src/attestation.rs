@@ -6,6 +6,7 @@ mod keys;
 mod statement;
 
 pub use self::canonical::canonical_json;
+pub(crate) use self::canonical::canonical_json_without_nulls;
 pub use self::envelope::Envelope;
 pub use self::keys::{SigningKey, VerificationKey};
 pub use self::statement::JobStatement;

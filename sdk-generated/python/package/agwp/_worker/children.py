@@ -15,11 +15,12 @@ def in_request_order(name: str, requests: list[EnqueueJobRequest], children: lis
     """Returns the child of each request. Raises :class:`InvalidStepError` unless both have the same queues, types, names and payloads."""
     stored: defaultdict[object, deque[Job]] = defaultdict(deque)
     for child in children:
-        stored[child.queue, child.type, child.name, canonical_json(child.payload or {}, literals_of(child))].append(child)
+        stored[child.queue, child.type, child.name, canonical_json(child.payload or {}, literals_of(child), omit_nulls=True)].append(child)
     matched: list[Job] = []
     missing: list[str] = []
     for index, request in enumerate(requests):
-        if equal := stored.get((request.queue, request.type, request.name, canonical_json(*loads(json_of(request.payload or {}))))):
+        payload = canonical_json(*loads(json_of(request.payload or {})), omit_nulls=True)
+        if equal := stored.get((request.queue, request.type, request.name, payload)):
             matched.append(equal.popleft())
         else:
             missing.append(f"jobs[{index}] {_describe(request)} is not stored")

@@ -10,29 +10,35 @@ use crate::{Error, Object};
 ///
 /// [`Error::Invalid`] if the exponent of a number does not fit in 64 bits.
 pub fn canonical_json(object: &Object) -> Result<String, Error> {
-    Parser(object.as_str()).value()
+    Parser(object.as_str()).value(false)
+}
+
+/// Like [`canonical_json`], without the members that are null.
+pub(crate) fn canonical_json_without_nulls(object: &Object) -> Result<String, Error> {
+    Parser(object.as_str()).value(true)
 }
 
 /// The unread part of a text that `serde_json` has validated.
 struct Parser<'a>(&'a str);
 
 impl<'a> Parser<'a> {
-    fn value(&mut self) -> Result<String, Error> {
+    fn value(&mut self, omit_nulls: bool) -> Result<String, Error> {
         if self.skip('{') {
             let mut members = BTreeMap::new();
             while !self.skip('}') {
                 self.skip('"');
                 let name = self.string();
                 self.skip(':');
-                members.insert(name, self.value()?);
+                members.insert(name, self.value(omit_nulls)?);
                 self.skip(',');
             }
+            members.retain(|_, value| !omit_nulls || value != "null");
             let members: Vec<_> = members.iter().map(|(name, value)| format!("{}:{value}", quoted(name))).collect();
             Ok(format!("{{{}}}", members.join(",")))
         } else if self.skip('[') {
             let mut items = Vec::new();
             while !self.skip(']') {
-                items.push(self.value()?);
+                items.push(self.value(omit_nulls)?);
                 self.skip(',');
             }
             Ok(format!("[{}]", items.join(",")))

@@ -3,7 +3,7 @@
 use std::collections::{HashMap, VecDeque};
 
 use crate::Object;
-use crate::attestation::canonical_json;
+use crate::attestation::canonical_json_without_nulls;
 use crate::models::{EnqueueJobRequest, Job};
 
 /// What makes two children the same.
@@ -21,7 +21,8 @@ impl Identity {
     }
 
     fn new(queue: &str, r#type: Option<&str>, name: Option<&str>, payload: Option<&Object>) -> Self {
-        let payload = payload.map_or_else(|| "{}".to_owned(), |payload| canonical_json(payload).unwrap_or_else(|_| payload.to_string()));
+        let payload =
+            payload.map_or_else(|| "{}".to_owned(), |payload| canonical_json_without_nulls(payload).unwrap_or_else(|_| payload.to_string()));
         Self { queue: queue.to_owned(), r#type: r#type.map(str::to_owned), name: name.map(str::to_owned), payload }
     }
 }

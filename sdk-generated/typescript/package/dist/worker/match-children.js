@@ -28,7 +28,7 @@ export function matchChildren(requests, stored) {
     return differences.length === 0 ? matched : differences.join('; ');
 }
 function identityOf({ queue, type, name }, payload) {
-    return `${queue} ${type ?? ''} ${name ?? ''} ${canonicalJson(payload)}`;
+    return `${queue} ${type ?? ''} ${name ?? ''} ${canonicalJson(payload, true)}`;
 }
 function describe({ queue, type }) {
     return `(queue ${queue}, ${type === undefined ? 'no type' : `type ${type}`})`;

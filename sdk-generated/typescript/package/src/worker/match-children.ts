@@ -29,7 +29,7 @@ export function matchChildren(requests: readonly EnqueueJobRequest[], stored: re
 }
 
 function identityOf({ queue, type, name }: EnqueueJobRequest | Job, payload: object): string {
-  return `${queue} ${type ?? ''} ${name ?? ''} ${canonicalJson(payload)}`;
+  return `${queue} ${type ?? ''} ${name ?? ''} ${canonicalJson(payload, true)}`;
 }
 
 function describe({ queue, type }: EnqueueJobRequest | Job): string {

@@ -5,4 +5,4 @@
  *
  * @throws RangeError if it has been given NaN or an infinity
  */
-export declare function canonicalJson(json: object): string;
+export declare function canonicalJson(json: object, omitsNulls?: boolean): string;

@@ -13,17 +13,19 @@ const NUMBER = /^(-?)(\d+)(?:\.(\d+))?(?:e([+-]?\d+))?$/i;
  *
  * @throws RangeError if it has been given NaN or an infinity
  */
-function canonicalJson(json) {
+function canonicalJson(json, omitsNulls = false) {
     const member = (key, value) => {
         if (typeof value === 'number' || typeof value === 'bigint') {
             return canonicalNumber((0, json_js_1.exactNumber)(json, key, value));
         }
-        return typeof value === 'object' && value !== null ? canonicalJson(value) : JSON.stringify(value);
+        return typeof value === 'object' && value !== null ? canonicalJson(value, omitsNulls) : JSON.stringify(value);
     };
     if (Array.isArray(json)) {
         return `[${json.map((item, index) => member(String(index), item)).join(',')}]`;
     }
-    const members = Object.entries(json).sort(([a], [b]) => (a < b ? -1 : 1));
+    const members = Object.entries(json)
+        .filter(([, value]) => value !== null || !omitsNulls)
+        .sort(([a], [b]) => (a < b ? -1 : 1));
     return `{${members.map(([key, value]) => `${JSON.stringify(key)}:${member(key, value)}`).join(',')}}`;
 }
 function canonicalNumber(literal) {

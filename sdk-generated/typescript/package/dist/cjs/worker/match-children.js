@@ -31,7 +31,7 @@ function matchChildren(requests, stored) {
     return differences.length === 0 ? matched : differences.join('; ');
 }
 function identityOf({ queue, type, name }, payload) {
-    return `${queue} ${type ?? ''} ${name ?? ''} ${(0, canonical_json_js_1.canonicalJson)(payload)}`;
+    return `${queue} ${type ?? ''} ${name ?? ''} ${(0, canonical_json_js_1.canonicalJson)(payload, true)}`;
 }
 function describe({ queue, type }) {
     return `(queue ${queue}, ${type === undefined ? 'no type' : `type ${type}`})`;

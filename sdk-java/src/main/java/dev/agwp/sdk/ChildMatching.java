@@ -75,6 +75,8 @@ final class ChildMatching {
     if (json instanceof Map<?, ?> object) {
       Map<Object, @Nullable Object> copy = new HashMap<>();
       object.forEach((key, value) -> copy.put(Objects.requireNonNull(key), canonical(value)));
+      // A null field is absent from the children that were stored before the field was added.
+      copy.values().removeIf(Objects::isNull);
       return copy;
     }
     if (json instanceof List<?> array) {

@@ -196,7 +196,7 @@ public final class StepsConformanceTest extends DrivenWorker {
     List<String> ids = finishChildren(jobId, "payload: {sku: tea, count: 1}", "payload: {sku: mug, count: 9007199254740991}", "name: gift",
         "type: wrap", "payload: {sku: tea, count: 1}");
 
-    children(jobId, "parts", "type: wrap, payload: {}", "payload: {count: 1.0, sku: tea}", "name: gift", "payload: {count: 1, sku: tea}",
+    children(jobId, "parts", "type: wrap, payload: {}", "payload: {count: 1.0, sku: tea, added: null}", "name: gift", "payload: {count: 1, sku: tea}",
         "payload: {count: 9007199254740991, sku: mug}");
 
     assertThat(driver.await("collected").get("children").findValuesAsText("job_id"))

@@ -9,12 +9,12 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.agwp.compat.Driver;
+import dev.agwp.compat.conformance.table.ConformanceTable;
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.JobLogs;
 import dev.agwp.sdk.testing.SharedServer;
-import dev.agwp.compat.conformance.table.ConformanceTable;
 import dev.agwp.testing.CiTier;
 import java.io.File;
 import java.io.IOException;
@@ -112,7 +112,8 @@ public final class ValuesConformanceTest implements ConformanceTable.Column {
     String error = "no route to postgres://app:secret1@db/shop, redis://:secret2@cache or jdbc:postgresql://db/shop?password=secret3&ssl=true";
     String masked = error.replaceAll("secret\\d", "***");
 
-    Job job = finished(CLIENT.enqueueJob(new EnqueueJobRequest().queue(queue("scripts")).maxAttempts(1L).payload(Map.of("action", "leak", "key", error))));
+    Job job =
+        finished(CLIENT.enqueueJob(new EnqueueJobRequest().queue(queue("scripts")).maxAttempts(1L).payload(Map.of("action", "leak", "key", error))));
 
     assertThat(job.getLastError().getMessage()).contains(masked);
     assertThat(JobLogs.read(CLIENT, job.getJobId(), 1)).contains(masked).doesNotContain("secret");
