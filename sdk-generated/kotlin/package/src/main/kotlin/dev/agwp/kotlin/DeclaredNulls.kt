@@ -19,16 +19,17 @@ import kotlin.reflect.jvm.javaField
  * @param parameter the index of the enclosing class's type parameter that this type stands for, or -1
  */
 internal class DeclaredNulls private constructor(
+  private val name: String?,
   private val allowsNull: Boolean,
   private val arguments: List<DeclaredNulls?>,
   private val parameter: Int = -1,
 ) {
-  /** Returns the path to the first null that the type forbids, such as `.rows[0][1]`, or null if there is none. */
+  /** Describes the first null that the type forbids, starting with its path, such as `.rows[0][1]`. Returns null if there is none. */
   fun violation(value: Any?): String? = violation(value, Collections.newSetFromMap(IdentityHashMap(4)))
 
   private fun violation(value: Any?, visited: MutableSet<Any>): String? =
     when (value) {
-      null -> "".takeUnless { allowsNull }
+      null -> if (allowsNull) null else ": is missing or null; expected $name"
       is Array<*> -> violation(value.asList(), visited)
       is Collection<*> -> arguments.singleOrNull()?.let { element ->
         value.withIndex().firstNotNullOfOrNull { (index, item) -> element.violation(item, visited)?.let { "[$index]$it" } }
@@ -43,9 +44,9 @@ internal class DeclaredNulls private constructor(
 
   private fun resolve(actual: List<DeclaredNulls?>): DeclaredNulls? =
     when {
-      parameter >= 0 -> actual.getOrNull(parameter)?.let { DeclaredNulls(allowsNull || it.allowsNull, it.arguments) }
+      parameter >= 0 -> actual.getOrNull(parameter)?.let { DeclaredNulls(it.name, allowsNull || it.allowsNull, it.arguments) }
       arguments.isEmpty() -> this
-      else -> DeclaredNulls(allowsNull, arguments.map { it?.resolve(actual) })
+      else -> DeclaredNulls(name, allowsNull, arguments.map { it?.resolve(actual) })
     }
 
   /** The constructor properties of each Kotlin class. */
@@ -68,11 +69,11 @@ internal class DeclaredNulls private constructor(
       val classifier = type.classifier
       if (classifier is KTypeParameter) {
         val index = parameters.indexOfFirst { it.name == classifier.name }
-        return DeclaredNulls(type.isMarkedNullable || index < 0, emptyList(), index)
+        return DeclaredNulls(null, type.isMarkedNullable || index < 0, emptyList(), index)
       }
       // A platform type, such as the result of a Java method, allows null without being marked nullable.
       val allowsNull = type.withNullability(true).isSubtypeOf(type)
-      return DeclaredNulls(allowsNull, type.arguments.map { argument -> argument.type?.let { of(it, parameters) } })
+      return DeclaredNulls((classifier as? KClass<*>)?.simpleName, allowsNull, type.arguments.map { argument -> argument.type?.let { of(it, parameters) } })
     }
   }
 }

@@ -55,6 +55,6 @@ class TestJob private constructor(private val java: dev.agwp.sdk.TestJob) {
     val returned = runCatching { coroutineScope { handler(claimed) } }.onFailure { currentCoroutineContext().ensureActive() }
     val converted = returned.mapCatching { it.inJava() }
     val reported = onAThread { java.run(JobHandler { converted.getOrThrow() }) }
-    return if (reported === converted.getOrNull()) returned.getOrThrow() else reported.asFailure()
+    return if (reported == converted.getOrNull()) returned.getOrThrow() else reported.asFailure()
   }
 }

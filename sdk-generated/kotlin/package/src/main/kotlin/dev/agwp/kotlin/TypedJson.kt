@@ -57,7 +57,7 @@ internal class TypedDecoder(javaType: Type, kotlinType: KType) {
       if (cause is InvalidDefinitionException) throw IllegalArgumentException(cause.originalMessage)
       throw DecodingRules.Mismatch(DecodingRules.describe(root, cause))
     }
-    nulls.violation(value)?.let { throw DecodingRules.Mismatch("$root$it: expected a value, but it is missing or null") }
+    nulls.violation(value)?.let { throw DecodingRules.Mismatch(root + it) }
     return value
   }
 }
