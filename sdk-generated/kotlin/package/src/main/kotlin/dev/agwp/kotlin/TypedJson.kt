@@ -8,12 +8,15 @@ import com.fasterxml.jackson.databind.exc.InvalidDefinitionException
 import com.fasterxml.jackson.databind.module.SimpleModule
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule
 import com.fasterxml.jackson.module.kotlin.KotlinFeature
+import com.fasterxml.jackson.module.kotlin.KotlinInvalidNullException
 import com.fasterxml.jackson.module.kotlin.jacksonMapperBuilder
 import dev.agwp.sdk.internal.DecodingRules
 import dev.agwp.sdk.internal.InvalidResultException
 import java.lang.reflect.Type
 import java.math.BigInteger
+import kotlin.reflect.KClass
 import kotlin.reflect.KType
+import kotlin.reflect.full.memberProperties
 import kotlin.time.toKotlinDuration
 import kotlin.time.toKotlinInstant
 import kotlin.uuid.ExperimentalUuidApi
@@ -55,11 +58,19 @@ internal class TypedDecoder(javaType: Type, kotlinType: KType) {
     } catch (invalid: IllegalArgumentException) {
       val cause = invalid.cause ?: invalid
       if (cause is InvalidDefinitionException) throw IllegalArgumentException(cause.originalMessage)
-      throw DecodingRules.Mismatch(DecodingRules.describe(root, cause))
+      throw DecodingRules.Mismatch(DecodingRules.describe(root, if (cause is KotlinInvalidNullException) cause.withPropertyType() else cause))
     }
     nulls.violation(value)?.let { throw DecodingRules.Mismatch(root + it) }
     return value
   }
+}
+
+/** The Kotlin module reports the class that owns a missing property as the expected type. */
+private fun KotlinInvalidNullException.withPropertyType(): Exception {
+  val expected = targetType.kotlin.memberProperties.find { it.name == kotlinPropertyName }?.returnType?.classifier as? KClass<*>
+  val violation = DecodingRules.Violation("is missing or null; expected ${expected?.simpleName ?: "a value"}")
+  path.asReversed().forEach(violation::prependPath)
+  return violation
 }
 
 /** Returns the decoded payload, or a failure whose message names the invalid field. An unusable type is the worker's bug, and throws. */

@@ -97,6 +97,7 @@ class RouterTest {
     assertEquals(Outcome.Passed(), outcomeOf { null })
     assertEquals(Outcome.Passed(result = mapOf("value" to "a")), outcomeOf { Sku("a") })
     assertEquals(Outcome.postpone(1.minutes), outcomeOf { Outcome.postpone(1.minutes) })
+    assertEquals(Outcome.Retry("busy", "later", 1.minutes), outcomeOf { Outcome.Retry("busy", "later", 1.minutes) })
     assertEquals(Outcome.Failed("no"), outcomeOf { throw JobFailedException("no") })
     assertEquals(Outcome.Failed("x".repeat(4096)), outcomeOf { throw JobFailedException("x".repeat(5000)) })
     assertEquals(Outcome.Retry("handler_failed", "java.lang.IllegalStateException: disk full"), outcomeOf { error("disk full") })

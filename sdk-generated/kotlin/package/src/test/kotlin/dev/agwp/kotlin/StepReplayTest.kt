@@ -78,15 +78,15 @@ class StepReplayTest {
     test.claimed.step<String?>("null") { null }
     test.claimed.step("list") { listOf("secret", null) }
     val replays = mapOf<String, suspend ClaimedJob.() -> Any>(
-      "value.code:" to { step("item") { Renamed("") } },
-      "value:" to { step("null") { "" } },
-      "value[1]:" to { step("list") { listOf("") } },
+      "value.code: is missing or null; expected String" to { step("item") { Renamed("") } },
+      "value: is missing or null; expected String" to { step("null") { "" } },
+      "value[1]: is missing or null; expected String" to { step("list") { listOf("") } },
     )
 
-    for ((path, replay) in replays) {
+    for ((problem, replay) in replays) {
       val outcome = test.nextAttempt().run { job -> Outcome.Passed("${runCatching { job.replay() }}") }
 
-      assertTrue(outcome is Outcome.GiveUp && outcome.reason == "invalid_step" && path in "$outcome" && "secret" !in "$outcome", "$outcome")
+      assertTrue(outcome is Outcome.GiveUp && outcome.reason == "invalid_step" && problem in "$outcome" && "secret" !in "$outcome", "$outcome")
     }
   }
 

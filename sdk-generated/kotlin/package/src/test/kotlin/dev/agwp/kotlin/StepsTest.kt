@@ -88,7 +88,7 @@ class StepsTest {
     assertThrows<IOException> { job.step<Int>("export") { throw IOException("disk full") } }
     assertEquals(1, job.step("export") { 1 })
 
-    assertTrue("already used" in assertThrows<IllegalStateException> { job.step("export") { 2 } }.message.orEmpty())
+    assertTrue("already used" in assertThrows<IllegalStateException> { job.step<Int>("export") { 2 } }.message.orEmpty())
   }
 
   @Test
