@@ -73,7 +73,8 @@ internal class DeclaredNulls private constructor(
       }
       // A platform type, such as the result of a Java method, allows null without being marked nullable.
       val allowsNull = type.withNullability(true).isSubtypeOf(type)
-      return DeclaredNulls((classifier as? KClass<*>)?.simpleName, allowsNull, type.arguments.map { argument -> argument.type?.let { of(it, parameters) } })
+      val arguments = type.arguments.map { argument -> argument.type?.let { of(it, parameters) } }
+      return DeclaredNulls((classifier as? KClass<*>)?.simpleName, allowsNull, arguments)
     }
   }
 }

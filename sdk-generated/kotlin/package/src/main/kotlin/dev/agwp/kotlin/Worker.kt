@@ -30,9 +30,9 @@ import org.slf4j.LoggerFactory
 /**
  * Claims jobs and runs a coroutine for each, heartbeats meanwhile and reports how it ended.
  *
- * Handlers have the dispatcher and context of [run], which waits for them. One is cancelled when its claim is lost or its job times out, and nothing is
- * reported then. Claims, heartbeats and reports are those of the worker for Java, on threads of their own, so a busy dispatcher costs no lease
- * (ADR-0055).
+ * Handlers have the dispatcher and context of [run], which waits for them. One is cancelled when its claim is lost or its job times out, and
+ * nothing is reported then. Claims, heartbeats and reports are those of the worker for Java, on threads of their own, so a busy dispatcher costs no
+ * lease (ADR-0055).
  *
  * @param label names this worker beside others of the same principal, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`; two that run at once
  *   need different ones
