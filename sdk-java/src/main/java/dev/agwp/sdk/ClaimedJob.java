@@ -1,6 +1,7 @@
 package dev.agwp.sdk;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import dev.agwp.sdk.internal.ValueType;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.nullness.NullMarked;

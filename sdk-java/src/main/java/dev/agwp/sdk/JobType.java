@@ -3,6 +3,7 @@ package dev.agwp.sdk;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.sdk.internal.RoundTrip;
+import dev.agwp.sdk.internal.ValueType;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;

@@ -2,6 +2,7 @@ package dev.agwp.sdk;
 
 import dev.agwp.sdk.internal.AwaitedResult;
 import dev.agwp.sdk.internal.RoundTrip;
+import dev.agwp.sdk.internal.ValueType;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.nullness.NullMarked;

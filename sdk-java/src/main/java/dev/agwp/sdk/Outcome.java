@@ -209,7 +209,12 @@ public final class Outcome {
   /** Returns this outcome with the message of its failure masked. */
   Outcome masked(UnaryOperator<String> masking) {
     FailJobRequest copy = failure();
-    return copy == null || copy.getMessage() == null ? this : new Outcome(null, copy.message(masking.apply(copy.getMessage())));
+    if (copy == null || copy.getMessage() == null) {
+      return this;
+    }
+    String masked = masking.apply(copy.getMessage());
+    // The Kotlin SDK recognizes its own outcomes by identity.
+    return masked.equals(copy.getMessage()) ? this : new Outcome(null, copy.message(masked));
   }
 
   /** Returns what is reported after the server has rejected this outcome. Only a retry stays one: a completion's work must not be repeated. */

@@ -1,6 +1,7 @@
 package dev.agwp.sdk;
 
 import dev.agwp.sdk.internal.RoundTrip;
+import dev.agwp.sdk.internal.ValueType;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.util.Collections;

@@ -62,8 +62,8 @@ import picocli.CommandLine.Spec;
         ""},
     footer = {
         "",
-        "Exit status: 0 stopped by a signal, 2 usage error, 4 claims or token rejected, or --require-fencing not supported by the server, 70 "
-            + "internal error. With --once, even after a signal: 0 passed, 1 failed, 3 no outcome reported."})
+        "Exit status: 0 stopped by a signal, 2 usage error, 3 a job was abandoned, 4 claims or token rejected, or --require-fencing not "
+            + "supported by the server, 70 internal error. With --once, even after a signal: 0 passed, 1 failed, 3 no outcome reported."})
 final class AgWorker implements Callable<Integer> {
   /** How long a worker that was stopped by a signal waits for its output to be read. Kubernetes kills after 30 s. */
   private static final Duration LAST_LINES_WITHIN = Duration.ofSeconds(20);

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.module.kotlin.KotlinInvalidNullException
 import com.fasterxml.jackson.module.kotlin.jacksonMapperBuilder
 import dev.agwp.sdk.internal.DecodingRules
 import dev.agwp.sdk.internal.InvalidResultException
+import dev.agwp.sdk.internal.RequiredFields
 import java.lang.reflect.Type
 import java.math.BigInteger
 import kotlin.reflect.KClass
@@ -90,6 +91,7 @@ internal fun String.truncated(): String = take(dev.agwp.sdk.Outcome.TEXT_CHARS_M
 private val DECODER = DecodingRules.apply(
   jacksonMapperBuilder { enable(KotlinFeature.KotlinPropertyNameAsImplicitName).enable(KotlinFeature.NewStrictNullChecks) }
     .addModule(JavaTimeModule())
+    .addModule(RequiredFields.module { !it.isAnnotationPresent(Metadata::class.java) })
     .addModule(
       SimpleModule("agwp")
         .converting(java.time.Duration::toKotlinDuration)

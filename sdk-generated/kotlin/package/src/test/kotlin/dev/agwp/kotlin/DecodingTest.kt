@@ -29,6 +29,7 @@ class DecodingTest {
     val sku: Sku? = null,
     val count: UInt? = null,
     val price: BigDecimal? = null,
+    val javaRecord: dev.agwp.sdk.AgwpException.FieldError? = null,
   )
 
   private var received: Fields? = null
@@ -50,6 +51,7 @@ class DecodingTest {
       Triple("rows", listOf(listOf("secret", null)), "payload.rows[0][1]"),
       Triple("groups", mapOf("a" to listOf(null)), "payload.groups.a[0]"),
       Triple("box", mapOf("itme" to "secret"), "payload.box.item"),
+      Triple("javaRecord", mapOf("field" to "secret"), "payload.javaRecord.message"),
       Triple("wait", 4242, "payload.wait"),
       Triple("wait", "secret", "payload.wait"),
       Triple("wait", "", "payload.wait"),

@@ -1,4 +1,4 @@
-package dev.agwp.sdk;
+package dev.agwp.sdk.internal;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -19,7 +19,6 @@ import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import com.fasterxml.jackson.databind.util.NameTransformer;
-import dev.agwp.sdk.internal.DecodingRules;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.io.IOException;
@@ -38,12 +37,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Rejects an object in which a field that is not optional is missing or null. Jackson can require only the parameters of a constructor. */
 @NullMarked
 @SuppressWarnings("serial") // Mappers are never serialized.
-final class RequiredFields extends DelegatingDeserializer {
+public final class RequiredFields extends DelegatingDeserializer {
   private final List<BeanPropertyDefinition> definitions;
   /** By the class of the decoded object, which is not the class of the definitions if a builder creates it. */
   private final Map<Class<?>, List<Property>> properties = new ConcurrentHashMap<>();
@@ -53,12 +53,14 @@ final class RequiredFields extends DelegatingDeserializer {
     this.definitions = definitions;
   }
 
-  static SimpleModule module() {
+  /** Returns a module that checks the classes which the predicate accepts. */
+  public static SimpleModule module(Predicate<Class<?>> appliesTo) {
     return new SimpleModule("agwp-required-fields").setDeserializerModifier(new BeanDeserializerModifier() {
       @Override
       public JsonDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> standard) {
         boolean hasFields = standard instanceof BeanDeserializerBase object && !object.getValueInstantiator().canCreateUsingDelegate();
-        return hasFields && !bean.getBeanClass().getName().startsWith("java.") ? new RequiredFields(standard, bean.findProperties()) : standard;
+        boolean isChecked = !bean.getBeanClass().getName().startsWith("java.") && appliesTo.test(bean.getBeanClass());
+        return hasFields && isChecked ? new RequiredFields(standard, bean.findProperties()) : standard;
       }
     });
   }

@@ -1,9 +1,8 @@
-package dev.agwp.sdk;
+package dev.agwp.sdk.internal;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.type.TypeFactory;
-import dev.agwp.sdk.internal.DecodingRules;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.lang.reflect.AnnotatedArrayType;
@@ -25,9 +24,9 @@ import java.util.Optional;
  * @param nullableElements for each level of nesting, whether its elements may be null
  */
 @NullMarked
-record ValueType(Type type, List<Boolean> nullableElements) {
+public record ValueType(Type type, List<Boolean> nullableElements) {
   /** A class cannot carry annotations, so only the elements of an array of Objects may be null. */
-  static ValueType of(Class<?> type) {
+  public static ValueType of(Class<?> type) {
     List<Boolean> nullable = new ArrayList<>();
     for (Class<?> element = type.getComponentType(); element != null; element = element.getComponentType()) {
       nullable.add(element == Object.class);
@@ -35,7 +34,7 @@ record ValueType(Type type, List<Boolean> nullableElements) {
     return new ValueType(type, nullable);
   }
 
-  static ValueType of(TypeReference<?> reference) {
+  public static ValueType of(TypeReference<?> reference) {
     return reference.getClass().getAnnotatedSuperclass() instanceof AnnotatedParameterizedType declared
         ? new ValueType(reference.getType(), of(declared.getAnnotatedActualTypeArguments()[0]).nullableElements())
         : new ValueType(reference.getType(), List.of());
@@ -72,7 +71,7 @@ record ValueType(Type type, List<Boolean> nullableElements) {
   }
 
   /** Throws if a decoded value contains null where the type does not allow it. */
-  void requireElements(@Nullable Object value) throws JsonMappingException {
+  public void requireElements(@Nullable Object value) throws JsonMappingException {
     requireElements(value, 0);
   }
 
