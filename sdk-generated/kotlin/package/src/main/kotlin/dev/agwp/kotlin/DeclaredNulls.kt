@@ -30,13 +30,17 @@ internal class DeclaredNulls private constructor(
   private fun violation(value: Any?, visited: MutableSet<Any>): String? =
     when (value) {
       null -> if (allowsNull) null else ": is missing or null; expected $name"
+
       is Array<*> -> violation(value.asList(), visited)
+
       is Collection<*> -> arguments.singleOrNull()?.let { element ->
         value.withIndex().firstNotNullOfOrNull { (index, item) -> element.violation(item, visited)?.let { "[$index]$it" } }
       }
+
       is Map<*, *> -> arguments.getOrNull(1)?.let { element ->
         value.firstNotNullOfOrNull { (key, item) -> element.violation(item, visited)?.let { ".$key$it" } }
       }
+
       else -> Properties.get(value.javaClass).takeIf { it.isNotEmpty() && visited.add(value) }?.firstNotNullOfOrNull { (field, declared) ->
         declared.resolve(arguments)?.violation(field.get(value), visited)?.let { ".${field.name}$it" }
       }

@@ -39,11 +39,14 @@ internal data class OptionalValue(val value: String?)
 internal data class Nested(val n: Long)
 
 internal enum class Colour {
-  @JsonProperty("red") RED,
+  @JsonProperty("red")
+  RED,
 
-  @JsonProperty("green") GREEN,
+  @JsonProperty("green")
+  GREEN,
 
-  @JsonProperty("blue") BLUE,
+  @JsonProperty("blue")
+  BLUE,
 }
 
 /** Registers the job types of compat-tests/wire-values.yaml. */
