@@ -52,12 +52,15 @@ public final class JobSteps {
   /** Reserves the name and marks the step as running, until {@link #end}. Blocks while a children call may be releasing the claim. */
   public void begin(String name) {
     reserve(name);
+    boolean begun = false;
     try {
       running.begin(name);
       throwFatalError();
-    } catch (RuntimeException failed) {
-      end(name, false);
-      throw failed;
+      begun = true;
+    } finally {
+      if (!begun) {
+        end(name, false);
+      }
     }
   }
 
