@@ -19,7 +19,6 @@ import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import com.fasterxml.jackson.databind.util.NameTransformer;
-import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.io.IOException;
 import java.lang.reflect.Executable;
@@ -41,7 +40,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Rejects an object in which a field that is not optional is missing or null. Jackson can require only the parameters of a constructor. */
-@NullMarked
 @SuppressWarnings("serial") // Mappers are never serialized.
 public final class RequiredFields extends DelegatingDeserializer {
   private final List<BeanPropertyDefinition> definitions;

@@ -3,7 +3,6 @@ package dev.agwp.sdk.internal;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.type.TypeFactory;
-import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.lang.reflect.AnnotatedArrayType;
 import java.lang.reflect.AnnotatedElement;
@@ -23,7 +22,6 @@ import java.util.Optional;
  *
  * @param nullableElements for each level of nesting, whether its elements may be null
  */
-@NullMarked
 public record ValueType(Type type, List<Boolean> nullableElements) {
   /** A class cannot carry annotations, so only the elements of an array of Objects may be null. */
   public static ValueType of(Class<?> type) {
