@@ -94,3 +94,30 @@
   findings:
     replay:
       - '*.appendJobArtifact.digest/taken: status was 200, is 400 *'
+
+- reason: A job passed with another payload than its producer had sent.
+  changelog: >-
+    Job types are strict by default. Fix the payload type, or set `strict` to false (`Lenient` in Go, `.lenient()` in Rust) to get a warning.
+  findings:
+    python:
+      - '*(strict) PARAMETER_CHANGED_DEFAULT'
+    typescript:
+      - 'StrictJobDefinition: type StrictJobDefinition<*'
+      - 'defineJob: function defineJob<*'
+
+- reason: A lost response could create a second job.
+  changelog: >-
+    SDKs give every enqueue a `request_id`. To send none, set `idempotent_enqueue` to false (`WithoutIdempotentEnqueue()` in Go).
+  findings:
+    python:
+      - '*.__init__(idempotent_enqueue) PARAMETER_CHANGED_DEFAULT'
+
+- reason: A null arrived where the Kotlin type forbids one. These members are internal in Kotlin, and public only in the JVM.
+  changelog: >-
+    Kotlin: a null that the type does not declare is invalid at any depth, as in `List<List<String>>`. Declare it nullable, and recompile.
+  findings:
+    kotlin:
+      - 'dev.agwp.kotlin.ClaimedJob.*TypeStrict$agwp_kotlin(*) METHOD_REMOVED'
+      - 'dev.agwp.kotlin.JobType.get*$agwp_kotlin() METHOD_REMOVED'
+      - 'dev.agwp.kotlin.TypedJsonKt.* METHOD_REMOVED'
+      - 'new dev.agwp.kotlin.TypedStep(ClaimedJob, String, Type) CONSTRUCTOR_REMOVED'

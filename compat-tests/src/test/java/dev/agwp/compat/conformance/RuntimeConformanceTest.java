@@ -55,7 +55,7 @@ public final class RuntimeConformanceTest extends DrivenWorker {
 
     start(startAt(proxy.uri(), 60).put("label", queue));
 
-    assertThat(driver.await("ended").has("error")).isTrue();
+    driver.await("ended", event -> event.has("error"));
     await().atMost(WITHIN).untilAsserted(
         () -> assertThat(driver.errorLinesWith("worker " + queue + " stopped: ")).singleElement().asString().containsPattern("unauthenticated|401"));
   }
