@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 public enum Breaks {
   /** Programs built against the old contract that call a server of the new one. */
   OLD_CLIENTS("old clients"),
-  /** Programs built against the new contract that call a server of the old one. */
+  /** Programs built against the new contract that call a server of the old one, and use only names that the old contract has. */
   OLD_SERVERS("old servers"),
   /** Programs whose source uses generated code: the wire is the same, but they no longer compile or mean something else. */
   GENERATED_SOURCE("generated source"),

@@ -77,7 +77,7 @@ final class ContractDiffTest {
     String page = Files.readString(Path.of("contract-diff/rules.md"));
     for (Rule rule : Rule.values()) {
       String breaks = rule.breaks().stream().map(Breaks::toString).collect(Collectors.joining(", "));
-      assertThat(page).contains("| `" + rule.id() + "` | " + (rule.isBreaking() ? breaks : "nobody") + " | " + rule.reason() + " |");
+      assertThat(page).contains("| `" + rule.id() + "` | " + (rule.breaks().isEmpty() ? "nobody" : breaks) + " | " + rule.reason() + " |");
     }
     assertThat(page.lines().filter(line -> line.startsWith("| `"))).hasSize(Rule.values().length);
   }

@@ -8,6 +8,7 @@ import dev.agwp.spec.Trees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -51,8 +52,12 @@ final class RuleCasesTest {
   }
 
   static List<Case> cases() throws IOException {
-    return Trees.yaml(Files.readString(Path.of("src/test/resources/dev/agwp/spec/diff/rule-cases.yaml"))).propertyStream()
-        .map(entry -> new Case(entry.getKey(), entry.getValue())).toList();
+    List<Case> cases = new ArrayList<>();
+    for (String file : List.of("rule-cases.yaml", "schema-cases.yaml")) {
+      Trees.yaml(Files.readString(Path.of("src/test/resources/dev/agwp/spec/diff", file)))
+          .forEachEntry((name, fields) -> cases.add(new Case(name, fields)));
+    }
+    return cases;
   }
 
   @ParameterizedTest

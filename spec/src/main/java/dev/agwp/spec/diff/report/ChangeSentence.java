@@ -61,6 +61,7 @@ final class ChangeSentence {
       case SUNSET_TOO_SOON -> "The notice period for " + target + " runs only from " + after;
       case SUNSET_WITHOUT_DEPRECATION -> "Scheduled " + target + " for removal on " + after + " without deprecating it";
       case SINCE_ADDED, SINCE_CHANGED -> attribute("`x-since`");
+      case STABILITY_LOWERED, STABILITY_RAISED -> attribute("the stability level");
       case SECURITY_TIGHTENED, SECURITY_LOOSENED -> security();
       case SECURITY_SCHEME_RENAMED -> "Renamed security scheme " + code(before) + " to " + code(after);
       case SCOPES_INTRODUCED, SCOPES_TIGHTENED, SCOPES_LOOSENED -> attribute("the required scopes");
@@ -134,6 +135,9 @@ final class ChangeSentence {
       case SCHEMA_RENAMED -> "Renamed schema " + code(before) + " to " + code(after);
       case UNUSED_SCHEMA_CHANGED -> "Changed " + target;
       case SCHEMA_INLINED -> "Replaced the reference to " + code(before) + " with an inline schema in " + target;
+      case GENERATED_SIGNATURE_CHANGED -> attribute("the generated method");
+      case GENERATED_TYPE_CHANGED -> attribute("the generated type");
+      case GENERATED_MEMBER_REMOVED -> "Removed " + code(before) + " from the generated code of " + target;
 
       case FIELD_NUMBER_MOVED -> attribute("the Protobuf field number");
       case FIELD_NUMBER_MISSING -> before.isEmpty() ? "Added " + target + " without a Protobuf field number" : removed("Protobuf field number");

@@ -1,0 +1,1 @@
+# Cases for the comparison of schemas, in the format that rule-cases.yaml describes.
