@@ -13,6 +13,10 @@ import java.util.stream.Stream;
 final class Changes {
   private final Set<Change> found = new LinkedHashSet<>();
 
+  void add(Change change) {
+    found.add(change);
+  }
+
   void add(Rule rule, String place, String before, String after) {
     add(rule, place, before, after, "");
   }

@@ -9,6 +9,7 @@ import dev.agwp.spec.diff.document.Document;
 import dev.agwp.spec.diff.document.Document.Operation;
 import dev.agwp.spec.diff.document.JsonValues;
 import dev.agwp.spec.diff.document.SchemaForm;
+import dev.agwp.spec.diff.generated.GeneratedClientDiff;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -34,6 +35,7 @@ public final class ContractDiff {
   private final Lifetimes lifetimes;
   private final ExtensionDiff extensions;
   private final SdkExtensionDiff sdkExtensions;
+  private final GeneratedClientDiff client;
 
   private ContractDiff(Contract before, Contract after, Policy policy, boolean readsBeside, Changes changes) {
     this.before = new Document(before, readsBeside);
@@ -49,6 +51,7 @@ public final class ContractDiff {
     callbacks = new CallbackDiff(this.before, this.after, changes, messages, lifetimes);
     servers = new ServerDiff(this.before, this.after, changes);
     access = new AccessDiff(this.before, this.after, changes);
+    client = new GeneratedClientDiff(this.before, this.after);
   }
 
   /**
@@ -81,6 +84,7 @@ public final class ContractDiff {
     components();
     schemasThatNothingUses();
     new FieldNumbers(before, after, changes).compare(alike);
+    client.changesBeyond(changes.list()).forEach(changes::add);
   }
 
   private void operations() {
@@ -130,6 +134,7 @@ public final class ContractDiff {
     messages.request(place, old.node().path("requestBody"), now.node().path("requestBody"));
     messages.responses(place, old.node().path("responses"), now.node().path("responses"));
     callbacks.compare(place + " callback ", before.callbacks(old), after.callbacks(now), Rule.CALLBACK_ADDED, Rule.CALLBACK_REMOVED);
+    client.operation(old, now);
   }
 
   private void errorCodes(String place, JsonNode old, JsonNode now) {
