@@ -62,7 +62,7 @@ record ChangeGroup(List<Finding> findings, int varying) {
   String message(String reason) {
     Finding first = findings.get(0);
     List<String> usedBy = findings.stream().flatMap(finding -> finding.explanation().usedBy().stream()).distinct().toList();
-    return Finding.line(Finding.sentences(sentence(), first.change().detail(), reason, new Explanation("", usedBy).usage(), first.remarks()));
+    return Finding.line(Finding.sentences(sentence(), first.change().detail(), reason, Explanation.usage(usedBy), first.remarks()));
   }
 
   String locations(UnaryOperator<String> quote) {

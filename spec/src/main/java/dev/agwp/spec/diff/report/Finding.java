@@ -25,8 +25,9 @@ public record Finding(Change change, Severity severity, String accepted, Lines l
     return severity == Severity.error;
   }
 
-  boolean isBreaking() {
-    return change.rule().isBreaking();
+  /** A change that breaks only old servers is compatible unless the gate counts it. */
+  public boolean isBreaking() {
+    return change.rule().isBreaking() || (!change.rule().breaks().isEmpty() && (severity != Severity.info || accepted != null));
   }
 
   /** For example "breaks old clients and generated source", or "compatible". */
@@ -48,17 +49,26 @@ public record Finding(Change change, Severity severity, String accepted, Lines l
 
   /** The message without its first sentence. */
   String consequences() {
-    return sentences(change.detail(), change.rule().reason(), explanation.usage(), remarks());
+    return sentences(change.detail(), change.rule().reason(), Explanation.usage(explanation.usedBy()), remarks());
   }
 
   /** The affected consumers and the justification, where known. */
   String remarks() {
-    return sentences(consumers(), accepted == null ? "" : "Accepted: " + accepted.replace('\n', ' '));
+    return sentences(consumers(), accepted == null ? instability() : "Accepted: " + accepted.replace('\n', ' '));
+  }
+
+  /** Whether this is a break that passes and affects only draft, alpha or beta operations. */
+  boolean isUnstableBreak() {
+    return isBreaking() && !fails() && explanation.isUnstable();
+  }
+
+  private String instability() {
+    return isUnstableBreak() ? "Allowed because the old document marks the affected operations as " + explanation.stability() + "." : "";
   }
 
   /** A changelog states the reason once for each rule, and who is affected only for a break. */
   String changelogMessage() {
-    return sentences(explanation.sentence(), change.detail(), isBreaking() ? explanation.usage() : "", consumers());
+    return sentences(explanation.sentence(), change.detail(), isBreaking() ? Explanation.usage(explanation.usedBy()) : "", consumers());
   }
 
   private String consumers() {

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The operations of a document and the components that they use. Each component is scanned once, however many operations reach it. */
@@ -21,8 +22,18 @@ final class UsageIndex {
     REQUEST, RESPONSE, ANY
   }
 
-  /** An operation, webhook or callback, with its name for people. */
-  record Endpoint(Operation operation, String label, boolean isCalledByServer) {}
+  /**
+   * An operation, webhook or callback.
+   *
+   * @param name the text with which its places start
+   * @param label its name for people
+   * @param parent the operation that declares a callback
+   */
+  record Endpoint(Operation operation, String name, String label, boolean isCalledByServer, Optional<Endpoint> parent) {
+    Endpoint owner() {
+      return parent.orElse(this);
+    }
+  }
 
   private record Use(Endpoint endpoint, Side side) {}
 
@@ -37,6 +48,7 @@ final class UsageIndex {
 
   private final Document document;
   private final Map<String, Endpoint> endpoints = new HashMap<>();
+  private final List<Endpoint> owners = new ArrayList<>();
   private final List<Use> uses = new ArrayList<>();
   private final Map<String, Node> nodes = new HashMap<>();
   private final Map<String, List<String>> referencesByName = new HashMap<>();
@@ -46,28 +58,31 @@ final class UsageIndex {
   UsageIndex(Document document) {
     this.document = document;
     for (Operation operation : document.operations(document.twins()).values()) {
-      String label = method(operation) + " " + operation.path();
-      add(operation.name(), new Endpoint(operation, label, false));
-      addCallbacks(operation, label);
+      Endpoint endpoint = new Endpoint(operation, operation.name(), method(operation) + " " + operation.path(), false, Optional.empty());
+      add(endpoint);
+      addCallbacks(endpoint);
     }
-    document.webhooks().forEach((key, webhook) -> add("webhook " + key, new Endpoint(webhook, "webhook " + webhook.path(), true)));
+    document.webhooks().forEach((key, webhook) -> add(new Endpoint(webhook, "webhook " + key, "webhook " + webhook.path(), true, Optional.empty())));
     while (!unscanned.isEmpty()) {
       String reference = unscanned.remove();
       scan(document.target(reference), node(reference), true);
     }
   }
 
-  private void addCallbacks(Operation operation, String label) {
-    document.callbacks(operation).forEach((key, callback) -> add(operation.name() + " callback " + key,
-        new Endpoint(callback, "a callback of " + label, true)));
+  private void addCallbacks(Endpoint parent) {
+    document.callbacks(parent.operation()).forEach((key, callback) -> add(
+        new Endpoint(callback, parent.name() + " callback " + key, "a callback of " + parent.label(), true, Optional.of(parent))));
   }
 
   static String method(Operation operation) {
     return operation.method().toUpperCase(Locale.ROOT);
   }
 
-  private void add(String place, Endpoint endpoint) {
-    endpoints.putIfAbsent(place, endpoint);
+  private void add(Endpoint endpoint) {
+    endpoints.putIfAbsent(endpoint.name(), endpoint);
+    if (endpoint.parent().isEmpty()) {
+      owners.add(endpoint);
+    }
     Operation operation = endpoint.operation();
     Node request = use(endpoint, endpoint.isCalledByServer() ? Side.RESPONSE : Side.REQUEST);
     scan(operation.node().path("requestBody"), request, false);
@@ -122,6 +137,11 @@ final class UsageIndex {
   /** Keyed by the text with which their places start. */
   Map<String, Endpoint> endpoints() {
     return endpoints;
+  }
+
+  /** All operations and webhooks, including those that share an operationId. */
+  List<Endpoint> owners() {
+    return owners;
   }
 
   /** The references in use that have this name. Files in different directories can share a name. */
