@@ -6,7 +6,7 @@ document=api/openapi.yaml
 export GIT_NO_REPLACE_OBJECTS=1
 if [ "$(echo "HEAD:$document" | git cat-file --batch-check --follow-symlinks)" != "HEAD:$document missing" ]; then
   # Remove --breaks if you publish generated SDKs, so that breaks of their source also fail.
-  java -jar tools/contract-diff.jar "HEAD:$document" ":$document" --breaks old-clients,old-servers,wire-only && exit
+  java -jar tools/contract-diff.jar "HEAD:$document" ":$document" --breaks old-clients,wire-only && exit
   status=$?
   echo "contract-diff: git commit --no-verify goes past this check, as for a merge, or to take back what nobody has yet" >&2
   exit $status

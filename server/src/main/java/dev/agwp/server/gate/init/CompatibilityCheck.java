@@ -29,7 +29,7 @@ final class CompatibilityCheck {
       return Optional.empty();
     }
     // The option would override the project's own setting.
-    String breaks = project.mentions(SETTINGS, "(?m)^breaks *:") ? "" : " --breaks old-clients,old-servers,wire-only";
+    String breaks = project.mentions(SETTINGS, "(?m)^breaks *:") ? "" : " --breaks old-clients,wire-only";
     String paths = documents.stream().map(path -> quoted(path.matches("[-@].*") ? "./" + path : path)).collect(joining(" \\\n  "));
     String script = SCRIPT.formatted(quoted(project.defaultBranch()), breaks, paths);
     return Optional.of(SuggestedCheck.of("api-compatibility", script.lines().toList()).withHistory(true));

@@ -271,7 +271,7 @@ final class ChecksTemplateTest {
     write("openapi.yaml", OPENAPI, "Makefile", "test:\n\t./run\n");
     git("add", ".");
     assertThat(checks()).containsOnlyKeys("test", "api-compatibility");
-    assertThat(script("api-compatibility")).contains("--breaks old-clients,old-servers,wire-only");
+    assertThat(script("api-compatibility")).contains("--breaks old-clients,wire-only");
 
     write("contract-diff.yaml", "breaks: [old-clients]");
     assertThat(script("api-compatibility")).doesNotContain("--breaks");

@@ -16,8 +16,10 @@ import dev.agwp.spec.diff.source.Background;
 import dev.agwp.spec.diff.source.ChangeLines.Lines;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -33,7 +35,6 @@ final class Check {
   private final List<Compared> compared = new ArrayList<>();
   private final Set<String> unusedExtensions;
   private final Set<String> unknownCalls = new LinkedHashSet<>();
-  private final List<String> sharedFiles = new ArrayList<>();
   private final Set<Breaks> kindsWithoutSource;
   private AcceptedBreaks unusedEntries;
   private boolean passesWithoutSource = true;
@@ -48,31 +49,54 @@ final class Check {
     kindsWithoutSource.remove(Breaks.GENERATED_SOURCE);
   }
 
-  Comparison compare(Input older, Input newer) {
-    older.sharedWith(newer).forEach(file -> sharedFiles.add(file.name()));
-    return compare(older, newer, older.linesOfChangesTo(newer), gate.versionRule());
+  /** If only the base is invalid, the new document repairs it: the result has a warning, and whatever can still be compared. */
+  Comparison compare(BaseDocument base, Input newer) {
+    try {
+      Input older = base.input();
+      return compare(older, newer, older.linesOfChangesTo(newer), gate.versionRule(), Gap.ofSharedFiles(older, newer));
+    } catch (IllegalArgumentException failure) {
+      String problem = base.problem(policy).orElseThrow(() -> failure);
+      newer.validate(policy);
+      base.requireRepairableBy(newer);
+      Input older = base.completedFrom(newer, policy).orElse(null);
+      if (older == null) {
+        return compare(newer, newer, newer.linesOfChangesTo(newer), false, List.of(Gap.ofInvalidBase(newer, problem)));
+      }
+      List<Gap> gaps = new ArrayList<>(Gap.ofSharedFiles(older, newer));
+      gaps.add(Gap.ofDanglingReferences(newer, problem));
+      return compare(older, newer, older.linesOfChangesTo(newer), gate.versionRule(), gaps);
+    }
   }
 
   /** A new document has no changes. Comparing it with itself validates it. */
   Comparison added(Input document) {
-    return compare(document, document, document.linesOfChangesTo(document), false);
+    return compare(document, document, document.linesOfChangesTo(document), false, List.of());
   }
 
   /** A deleted document loses all its content, and has no new version or new lines. */
-  Comparison deleted(Input document) {
+  Comparison deleted(BaseDocument base) {
+    Input document = base.input();
     Input empty = document.emptied();
-    return compare(document, empty, document.linesOfChangesTo(empty).andThen(lines -> new Lines(lines.before(), lines.before())), false);
+    return compare(document, empty, document.linesOfChangesTo(empty).andThen(lines -> new Lines(lines.before(), lines.before())), false,
+        List.of());
   }
 
-  private Comparison compare(Input older, Input newer, Function<Change, Lines> lines, boolean versionRule) {
+  private Comparison compare(Input older, Input newer, Function<Change, Lines> lines, boolean versionRule, List<Gap> gaps) {
     Contract old = older.contract();
     Contract now = newer.contract();
     Consumers known = uses.isEmpty() ? null : new Consumers(uses, old, now);
     Supplier<Function<Change, Explanation>> explanations = Background.start(() -> Explanation.between(old, now));
-    List<Change> changes = older.changesTo(newer, policy);
+    List<Change> changes = new ArrayList<>(older.changesTo(newer, policy));
+    Map<Change, Gap> gapsByChange = new HashMap<>();
+    for (Gap gap : gaps) {
+      changes.add(gap.change());
+      gapsByChange.put(gap.change(), gap);
+    }
     Gate documentGate = new Gate(gate.counts(), gate.severities(), unusedEntries, versionRule);
-    List<Finding> findings = documentGate.judge(changes, old.version(), now.version(), lines, known == null ? change -> null : known::touchedBy,
-        change -> explanations.get().apply(change));
+    List<Finding> findings = documentGate.judge(changes, old.version(), now.version(),
+        change -> gapsByChange.containsKey(change) ? gapsByChange.get(change).lines() : lines.apply(change),
+        change -> known == null || gapsByChange.containsKey(change) ? null : known.touchedBy(change),
+        change -> gapsByChange.containsKey(change) ? gapsByChange.get(change).explanation() : explanations.get().apply(change));
 
     passesWithoutSource &= documentGate.passesWith(kindsWithoutSource, changes, old.version(), now.version());
     unusedExtensions.removeIf(name -> old.document().findValue(name) != null || now.document().findValue(name) != null);
@@ -103,8 +127,6 @@ final class Check {
     List<String> warnings = new ArrayList<>();
     unusedExtensions
         .forEach(name -> warnings.add("--extensions: " + (several ? "no" : "neither") + " document has " + name + "; check its spelling"));
-    sharedFiles.forEach(
-        file -> warnings.add(file + " is shared by both documents, so its changes are not detected; specify BEFORE as REVISION:FILE, or bundle it"));
     if (!unknownCalls.isEmpty()) {
       warnings.add("--consumers: calls that match " + (several ? "no" : "neither") + " document: " + unknownCalls.size() + ", such as "
           + unknownCalls.stream().limit(UNKNOWN_CALLS_MAX).collect(Collectors.joining(", ")));

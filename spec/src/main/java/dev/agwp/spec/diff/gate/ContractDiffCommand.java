@@ -72,7 +72,7 @@ public final class ContractDiffCommand implements Callable<Integer> {
 
   @Option(names = "--documents", paramLabel = "PATTERN", arity = "1..*", split = ",",
       description = "Instead of BEFORE and AFTER: paths or quoted globs (*, **) of documents to compare with their versions in --base. "
-          + "A new document passes, and a deleted one is a break.")
+          + "A new document passes if git tracks it, and a deleted one is a break.")
   private List<String> documents = List.of();
 
   @Option(names = "--format", paramLabel = "FORMAT", defaultValue = "table",
@@ -92,13 +92,13 @@ public final class ContractDiffCommand implements Callable<Integer> {
   private Path accepted;
 
   @Option(names = "--breaks", paramLabel = "KIND", split = ",",
-      description = "The kinds of break that fail the check: old-clients, old-servers, generated-source or wire-only (Protobuf). "
-          + "Other kinds are warnings. Default: all.")
-  private Set<Breaks> breaks = EnumSet.allOf(Breaks.class);
+      description = "The kinds of break that fail the check: old-clients, generated-source, wire-only (Protobuf) or old-servers (a new "
+          + "client calls a server that is not upgraded). Other kinds are warnings, but old-servers is compatible. Default: all but old-servers.")
+  private Set<Breaks> breaks = EnumSet.of(Breaks.OLD_CLIENTS, Breaks.GENERATED_SOURCE, Breaks.WIRE_ONLY);
 
   @Option(names = "--severity", paramLabel = "RULE=SEVERITY", split = ",",
       description = "The severity for a rule id: error (fails the check), warning, info or none (not reported). "
-          + "Default: error for breaking changes, otherwise info.")
+          + "Default: error for breaking changes and not-compared, otherwise info.")
   private Map<Rule, Severity> severities = Map.of();
 
   @Mixin
@@ -268,7 +268,7 @@ public final class ContractDiffCommand implements Callable<Integer> {
     Origin newer = new Origin(folder, document.path());
     return switch (document.status()) {
       case added -> check.added(read(newer));
-      case deleted -> check.deleted(read(older));
+      case deleted -> check.deleted(readBase(older));
       case existing, moved -> compare(older, newer, check);
     };
   }
@@ -297,7 +297,11 @@ public final class ContractDiffCommand implements Callable<Integer> {
 
   private Comparison compare(Origin older, Origin newer, Check check) {
     Supplier<Input> second = Background.start(() -> read(newer));
-    return check.compare(read(older), second.get());
+    return check.compare(readBase(older), second.get());
+  }
+
+  private BaseDocument readBase(Origin document) {
+    return new BaseDocument(document, standardInput, scope.leftOut());
   }
 
   private Input read(Origin document) {

@@ -58,7 +58,9 @@ final class DocumentFinder {
         }
         paths.addAll(matches);
       }
-      return finder.paired(paths);
+      List<Selected> selected = finder.paired(paths);
+      finder.requireNewDocumentsTracked(selected);
+      return selected;
     }
   }
 
@@ -82,6 +84,16 @@ final class DocumentFinder {
       }
     }
     return matches;
+  }
+
+  /** A document that the job generates would be new in every run, and so would never be compared. */
+  private void requireNewDocumentsTracked(List<Selected> selected) {
+    List<String> untracked = selected.stream().filter(document -> document.status() == Status.added).map(Selected::path)
+        .filter(path -> !Git.has(directory, ":./" + path)).toList();
+    if (!untracked.isEmpty()) {
+      throw new IllegalArgumentException("git does not track " + String.join(", ", untracked) + ", so there is no earlier version. Add a new "
+          + "document with git add. Commit a generated document, or generate both versions and pass them as BEFORE AFTER.");
+    }
   }
 
   private List<Selected> paired(Set<String> paths) throws IOException {

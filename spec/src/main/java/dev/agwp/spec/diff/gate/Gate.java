@@ -35,9 +35,10 @@ record Gate(Set<Breaks> counts, Map<Rule, Severity> severities, AcceptedBreaks a
     VersionStep step = versionRule ? VersionStep.of(before, after) : null;
     List<Finding> findings = new ArrayList<>();
     for (Change change : changes) {
-      Severity severity = severity(change.rule());
-      String reason = accepted.justification(change, after);
-      if (reason == null && change.rule().isBreaking() && step != null && step.tellsOfABreak()) {
+      Severity severity = severity(change);
+      boolean mayBreak = usualSeverity(change.rule()) != Severity.info;
+      String reason = mayBreak ? accepted.justification(change, after) : null;
+      if (reason == null && mayBreak && step != null && step.tellsOfABreak()) {
         reason = "Version " + after + " allows breaking changes.";
       }
       if (severity != Severity.none) {
@@ -59,8 +60,15 @@ record Gate(Set<Breaks> counts, Map<Rule, Severity> severities, AcceptedBreaks a
         .noneMatch(Finding::fails);
   }
 
-  private Severity severity(Rule rule) {
-    Severity usual = !rule.isBreaking() ? Severity.info : rule.breaks().stream().anyMatch(counts::contains) ? Severity.error : Severity.warning;
-    return severities.getOrDefault(rule, rule == Rule.NOT_COMPARED ? Severity.warning : usual);
+  private Severity severity(Change change) {
+    return severities.getOrDefault(change.rule(), Gap.isRepair(change) ? Severity.warning : usualSeverity(change.rule()));
+  }
+
+  /** What was not compared could be any kind of break. A change that breaks only old servers is compatible unless that kind counts. */
+  private Severity usualSeverity(Rule rule) {
+    if (rule == Rule.NOT_COMPARED || rule.breaks().stream().anyMatch(counts::contains)) {
+      return Severity.error;
+    }
+    return rule.isBreaking() ? Severity.warning : Severity.info;
   }
 }

@@ -15,15 +15,14 @@ import dev.agwp.spec.diff.source.GitBatch;
 import dev.agwp.spec.diff.source.Location;
 import dev.agwp.spec.diff.source.SourceFiles;
 import dev.agwp.spec.diff.swagger.SwaggerConversion;
-import java.io.ByteArrayInputStream;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -32,23 +31,33 @@ import java.util.stream.Stream;
 /** A document as a command has read it. Each of its files is read once. */
 final class Input {
   private final Origin origin;
-  private final InputStream standardInput;
   private final Map<String, String> texts = new ConcurrentHashMap<>();
   private final SourceFiles files;
   private final Contract contract;
 
   /** @throws IllegalArgumentException when it cannot be read or is neither OpenAPI 3 nor Swagger 2.0 */
   Input(Origin origin, InputStream standardInput, LeftOut without) {
+    this(origin, origin.read(standardInput), without, path -> {});
+  }
+
+  /** @param onUnreadable receives the path of each referenced file that cannot be read, relative to the directory of the document */
+  Input(Origin origin, String rootText, LeftOut without, Consumer<String> onUnreadable) {
     this.origin = origin;
-    this.standardInput = standardInput;
+    texts.put(origin.name(), rootText);
     try (GitBatch git = new GitBatch(origin.folder())) {
-      files = new SourceFiles(path -> text(path, git));
-      contract = origin.parse(standardInput, text -> openApi3(text, without));
+      files = new SourceFiles(path -> {
+        try {
+          return text(path, git);
+        } catch (IllegalArgumentException unreadable) {
+          onUnreadable.accept(path);
+          throw unreadable;
+        }
+      });
+      contract = origin.parseText(rootText, text -> openApi3(without));
     }
   }
 
-  private Contract openApi3(String text, LeftOut without) {
-    texts.put(origin.name(), text);
+  private Contract openApi3(LeftOut without) {
     Contract read = files.join(origin.fileName(), origin::named);
     boolean isSwagger = !read.document().has("openapi") && read.document().path("swagger").asText().equals("2.0");
     if (!isSwagger && !read.document().path("openapi").asText().matches("3\\.[012](\\..*)?")) {
@@ -67,12 +76,25 @@ final class Input {
     ObjectNode empty = JsonNodeFactory.instance.objectNode().put("openapi", "3.1.0");
     empty.putObject("info").put("title", title()).put("version", contract.version());
     empty.putObject("paths");
-    InputStream text = new ByteArrayInputStream(empty.toString().getBytes(StandardCharsets.UTF_8));
-    return new Input(new Origin(origin.folder(), "-"), text, LeftOut.of(Set.of()));
+    return new Input(new Origin(origin.folder(), "-"), empty.toString(), LeftOut.of(Set.of()), path -> {});
   }
 
   private String title() {
     return contract.document().at("/info/title").asText("The contract");
+  }
+
+  Origin origin() {
+    return origin;
+  }
+
+  /** Whether the document refers to a file, given by its path from the directory of the document. */
+  boolean refersTo(String path) {
+    return texts.containsKey(origin.sibling(path).name());
+  }
+
+  /** Compares the document with itself, which follows its references. Throws IllegalArgumentException if that fails. */
+  void validate(Policy policy) {
+    changesTo(this, policy);
   }
 
   Contract contract() {
@@ -82,7 +104,7 @@ final class Input {
   /** @param path from the folder of the document; empty for the document itself */
   private String text(String path, GitBatch git) {
     Origin file = path.isEmpty() ? origin : origin.referred(path);
-    return texts.computeIfAbsent(file.name(), name -> file.read(standardInput, git));
+    return texts.computeIfAbsent(file.name(), name -> file.read(InputStream.nullInputStream(), git));
   }
 
   /** The files that two documents have both read: the parts of an old copy, or of standard input, are those of the working tree. */

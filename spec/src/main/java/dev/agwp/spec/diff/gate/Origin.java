@@ -52,7 +52,11 @@ record Origin(Path folder, String name) {
 
   /** @throws IllegalArgumentException when it cannot be read or parsed; it names the file */
   <T> T parse(InputStream standardInput, Function<String, T> parser) {
-    String text = read(standardInput);
+    return parseText(read(standardInput), parser);
+  }
+
+  /** As {@link #parse}, for text that was already read from this file. */
+  <T> T parseText(String text, Function<String, T> parser) {
     try {
       return parser.apply(text);
     } catch (ReferenceException located) {
@@ -87,7 +91,12 @@ record Origin(Path folder, String name) {
     return name.startsWith(":") && isOfGit();
   }
 
-  private boolean isOfGit() {
+  /** Whether this is a file of a revision or of the index. */
+  boolean isInGit() {
+    return isOfGit() || Git.has(folder, ":./" + folder.toAbsolutePath().relativize(file().toAbsolutePath()));
+  }
+
+  boolean isOfGit() {
     return namesRevision() && !Files.exists(file());
   }
 

@@ -24,8 +24,13 @@ record RootDocument(String path, String text, String title, String version) {
           ? Optional.of(new RootDocument(path, text, root.at("/info/title").asText(), root.at("/info/version").asText()))
           : Optional.empty();
     } catch (IllegalArgumentException malformed) {
-      return isYamlOrJson(path) && DECLARATION.matcher(text).find() ? Optional.of(new RootDocument(path, text, "", "")) : Optional.empty();
+      return isYamlOrJson(path) && isDeclaredIn(text) ? Optional.of(new RootDocument(path, text, "", "")) : Optional.empty();
     }
+  }
+
+  /** Whether the text, which may be malformed, declares an OpenAPI or Swagger version. */
+  static boolean isDeclaredIn(String text) {
+    return DECLARATION.matcher(text).find();
   }
 
   static boolean isYamlOrJson(String path) {
