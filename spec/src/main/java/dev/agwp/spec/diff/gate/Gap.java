@@ -2,6 +2,7 @@ package dev.agwp.spec.diff.gate;
 
 import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.Rule;
+import dev.agwp.spec.diff.Stability;
 import dev.agwp.spec.diff.report.Explanation;
 import dev.agwp.spec.diff.source.ChangeLines.Lines;
 import dev.agwp.spec.diff.source.Location;
@@ -47,6 +48,6 @@ record Gap(Change change, Lines lines, Explanation explanation) {
 
   private static Gap of(Origin file, Change change, String sentence) {
     Location start = new Location(file.name(), 1);
-    return new Gap(change, new Lines(start, start), new Explanation(sentence, List.of()));
+    return new Gap(change, new Lines(start, start), new Explanation(sentence, List.of(), Stability.STABLE));
   }
 }
