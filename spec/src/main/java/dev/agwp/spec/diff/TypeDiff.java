@@ -1,6 +1,7 @@
 package dev.agwp.spec.diff;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.SchemaDiff.Direction;
 import dev.agwp.spec.diff.document.JsonValues;
@@ -17,7 +18,9 @@ final class TypeDiff {
   private static final Set<String> FORMATS =
       Set.of("int32", "int64", "float", "double", "byte", "binary", "date", "date-time", "time", "duration", "email",
           "idn-email", "hostname", "idn-hostname", "ipv4", "ipv6", "uri", "uri-reference", "iri", "iri-reference", "uri-template", "uuid", "regex",
-          "json-pointer", "relative-json-pointer", "password");
+          "json-pointer", "relative-json-pointer");
+  /** Formats that say how to display a string and allow every value. */
+  private static final Set<String> HINTS = Set.of("password", "textarea", "html", "commonmark", "markdown");
   /** A value is written otherwise with them than without. */
   private static final Set<String> OTHER_BYTES = Set.of("byte", "binary");
   /** What only a schema of that type says. */
@@ -92,10 +95,10 @@ final class TypeDiff {
   }
 
   private void format(String place, ObjectNode old, ObjectNode now, boolean request) {
-    JsonNode was = old.path("format");
-    JsonNode is = now.path("format");
+    JsonNode was = formatUnlessHint(old);
+    JsonNode is = formatUnlessHint(now);
     if (!FORMATS.contains(was.asText()) && !FORMATS.contains(is.asText())) {
-      changes.changed(Rule.DESCRIPTION_CHANGED, place, was, is);
+      changes.changed(Rule.DESCRIPTION_CHANGED, place, old.path("format"), now.path("format"));
       return;
     }
     if (request) {
@@ -103,11 +106,15 @@ final class TypeDiff {
       boolean widened = is.asText().equals(WIDER.get(was.asText(old.path("type").asText())))
           || was.isMissingNode() && is.asText().equals("int32") && old.path("minimum").canConvertToInt() && old.path("maximum").canConvertToInt()
           || is.isMissingNode() && !OTHER_BYTES.contains(was.asText()) && !WIDER.containsValue(was.asText());
-      changes.changed(widened ? Rule.REQUEST_FORMAT_WIDENED : Rule.REQUEST_FORMAT_CHANGED, place, was, is);
+      changes.changed(widened ? Rule.REQUEST_FORMAT_WIDENED : Rule.REQUEST_FORMAT_CHANGED, place, old.path("format"), now.path("format"));
     } else {
       boolean narrowed = was.isMissingNode() && !OTHER_BYTES.contains(is.asText());
-      changes.changed(narrowed ? Rule.RESPONSE_FORMAT_NARROWED : Rule.RESPONSE_FORMAT_CHANGED, place, was, is);
+      changes.changed(narrowed ? Rule.RESPONSE_FORMAT_NARROWED : Rule.RESPONSE_FORMAT_CHANGED, place, old.path("format"), now.path("format"));
     }
+  }
+
+  private static JsonNode formatUnlessHint(ObjectNode schema) {
+    return HINTS.contains(schema.path("format").asText()) ? MissingNode.getInstance() : schema.path("format");
   }
 
   void nulls(String place, ObjectNode old, ObjectNode now, Direction direction) {
