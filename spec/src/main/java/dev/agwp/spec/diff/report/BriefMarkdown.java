@@ -29,12 +29,11 @@ final class BriefMarkdown {
     }
     List<Section> allowed = digest.allowed();
     if (!allowed.isEmpty()) {
-      boolean allBreak = allowed.stream().allMatch(section -> section.rule().isBreaking());
+      boolean allBreak = allowed.stream().allMatch(section -> section.first().isBreaking());
       comment.append(folded(size(allowed) + (allBreak ? " breaking but allowed" : " to review"), sections(allowed, foldedBudget)));
     }
     if (digest.compatibleCount() > 0) {
-      String list = compatible(digest);
-      comment.append(folded(digest.compatibleCount() + " compatible", list.length() <= foldedBudget ? list : "`--all` lists each change.\n"));
+      comment.append(folded(digest.compatibleCount() + " compatible" + digest.highlights(), compatible(digest, foldedBudget)));
     }
     return comment.toString();
   }
@@ -76,11 +75,15 @@ final class BriefMarkdown {
     return count + " more, which `--all` lists.\n";
   }
 
-  private static String compatible(Digest digest) {
+  private static String compatible(Digest digest, int charsMax) {
     StringBuilder list = new StringBuilder();
     for (Section section : digest.compatible()) {
-      String rule = " (" + code(section.rule().id()) + (section.omitted() == 0 ? "" : ", " + section.omitted() + " more") + ")\n";
-      section.shown().forEach(group -> list.append("- ").append(prose(group.sentence())).append(rule));
+      for (String line : section.lines(MarkdownReport::prose, code(section.rule().id()), "(%s)")) {
+        if (list.length() + line.length() > charsMax) {
+          return list + "- `--all` lists each change.\n";
+        }
+        list.append("- ").append(line).append("\n");
+      }
     }
     return list + (digest.compatibleRest().isEmpty() ? "" : "- " + digest.compatibleRest() + "\n");
   }

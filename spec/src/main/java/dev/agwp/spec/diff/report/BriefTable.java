@@ -49,10 +49,9 @@ final class BriefTable {
       return;
     }
     lines.add("");
-    lines.add(Prose.count(digest.compatibleCount(), "compatible change"));
+    lines.add(Prose.count(digest.compatibleCount(), "compatible change") + digest.highlights());
     for (Section section : digest.compatible()) {
-      String rule = " [" + section.rule().id() + (section.omitted() == 0 ? "" : ", " + section.omitted() + " more") + "]";
-      section.shown().forEach(group -> lines.add("  - " + group.sentence() + rule));
+      section.lines(UnaryOperator.identity(), section.rule().id(), "[%s]").forEach(line -> lines.add("  - " + line));
     }
     if (!digest.compatibleRest().isEmpty()) {
       lines.add("  - " + digest.compatibleRest());

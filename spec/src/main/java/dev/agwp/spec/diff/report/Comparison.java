@@ -19,8 +19,10 @@ public record Comparison(String title, String before, String after, List<Finding
     }
     long breaking = breaking();
     long passing = findings.stream().filter(finding -> finding.isBreaking() && !finding.fails()).count();
+    long uncompared = findings.stream().filter(Finding::isUncompared).count();
     return (before.equals(after) ? "" : before + " → " + after + ": ") + findings.size() + (findings.size() == 1 ? " change, " : " changes, ")
-        + (breaking == 0 ? "none" : String.valueOf(breaking)) + " breaking" + (passing == 0 ? "." : " (" + passing + " allowed).");
+        + (breaking == 0 ? "none" : String.valueOf(breaking)) + " breaking" + (passing == 0 ? "" : " (" + passing + " allowed)")
+        + (uncompared == 0 ? "." : ", " + uncompared + " not compared.");
   }
 
   /** What fails, or somebody should look at: beside a line the rest would only be noise. */

@@ -8,11 +8,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Selects and groups the findings of one document for a report of one screen. */
 record Digest(List<Finding> findings) {
   private static final int FAILING_GROUPS_MAX = 8;
   private static final int ALLOWED_GROUPS_MAX = 3;
+  private static final int NEW_OPERATIONS_MAX = 25;
   private static final int COMPATIBLE_LINES_MAX = 6;
   private static final List<Breaks> WORST_FIRST = List.of(Breaks.OLD_CLIENTS, Breaks.WIRE_ONLY, Breaks.OLD_SERVERS, Breaks.GENERATED_SOURCE);
 
@@ -34,6 +38,12 @@ record Digest(List<Finding> findings) {
       return findings.size() - shown.stream().mapToInt(group -> group.findings().size()).sum();
     }
 
+    /** The sentences of the groups, each followed by the rule. The last one also counts the omitted changes. */
+    List<String> lines(UnaryOperator<String> prose, String quotedRule, String brackets) {
+      return IntStream.range(0, shown.size()).mapToObj(i -> prose.apply(shown.get(i).sentence()) + " "
+          + brackets.formatted(quotedRule + (i < shown.size() - 1 || omitted() == 0 ? "" : ", " + omitted() + " more"))).toList();
+    }
+
     /** For example "breaks old clients (45 changes)". */
     String verdict() {
       return first().verdict() + (findings.size() == 1 ? "" : " (" + findings.size() + " changes)");
@@ -49,14 +59,29 @@ record Digest(List<Finding> findings) {
     return sections(finding -> !finding.fails() && !isCompatible(finding), ALLOWED_GROUPS_MAX);
   }
 
-  /** All compatible changes if they fit, or else the first group of each rule. Description edits are only counted. */
+  /**
+   * New operations and webhooks, which have room of their own. Then all other compatible changes if they fit, or else the first group of each
+   * of the most interesting rules. Description edits are only counted.
+   */
   List<Section> compatible() {
-    Predicate<Finding> listed = finding -> isCompatible(finding) && !isDescription(finding);
-    List<Section> all = sections(listed, Integer.MAX_VALUE);
-    if (all.stream().mapToInt(section -> section.shown().size()).sum() <= COMPATIBLE_LINES_MAX) {
-      return all;
+    List<Section> others = sections(finding -> isCompatible(finding) && !isNewOperation(finding) && !isDescription(finding), Integer.MAX_VALUE);
+    if (others.stream().mapToInt(section -> section.shown().size()).sum() > COMPATIBLE_LINES_MAX) {
+      others = others.stream().limit(COMPATIBLE_LINES_MAX).map(section -> new Section(section.findings(), section.shown().subList(0, 1))).toList();
     }
-    return all.stream().limit(COMPATIBLE_LINES_MAX).map(section -> new Section(section.findings(), section.shown().subList(0, 1))).toList();
+    return Stream.concat(newOperations(), others.stream()).toList();
+  }
+
+  /** One line for each, because a group names only its first members. */
+  private Stream<Section> newOperations() {
+    return sections(finding -> isCompatible(finding) && isNewOperation(finding), 0).stream().map(section -> new Section(section.findings(),
+        section.findings().stream().limit(NEW_OPERATIONS_MAX).map(finding -> new ChangeGroup(List.of(finding), 0)).toList()));
+  }
+
+  /** For example ", including 14 new operations and 1 new webhook"; empty if there are none, or if there is only one compatible change. */
+  String highlights() {
+    List<String> counts = newOperations()
+        .map(section -> Prose.count(section.findings().size(), section.rule() == Rule.WEBHOOK_ADDED ? "new webhook" : "new operation")).toList();
+    return counts.isEmpty() || compatibleCount() == 1 ? "" : ", including " + Prose.list(counts);
   }
 
   long compatibleCount() {
@@ -78,7 +103,11 @@ record Digest(List<Finding> findings) {
   }
 
   static boolean isCompatible(Finding finding) {
-    return finding.severity() == Severity.info && !finding.isBreaking();
+    return finding.severity() == Severity.info && !finding.isBreaking() && !finding.isUncompared();
+  }
+
+  private static boolean isNewOperation(Finding finding) {
+    return Topic.of(finding) == Topic.NEW_OPERATION;
   }
 
   private static boolean isDescription(Finding finding) {
@@ -87,14 +116,13 @@ record Digest(List<Finding> findings) {
 
   private List<Section> sections(Predicate<Finding> which, int groupsMax) {
     Map<String, List<Finding>> byRule = new LinkedHashMap<>();
-    findings.stream().filter(which).sorted(Comparator.comparing(Finding::severity).thenComparingInt(Digest::rank))
+    findings.stream().filter(which).sorted(Comparator.comparing(Finding::severity).thenComparingInt(Digest::rank).thenComparing(Topic.ORDER))
         .forEach(finding -> byRule.computeIfAbsent(finding.severity() + " " + finding.change().rule().id(), key -> new ArrayList<>()).add(finding));
     return byRule.values().stream().map(equal -> new Section(equal, ChangeGroup.of(equal).stream().limit(groupsMax).toList())).toList();
   }
 
-  /** Lower is worse. A new schema comes last, because it mostly accompanies the change that uses it. */
+  /** Lower is worse, and compatible changes come last. */
   private static int rank(Finding finding) {
-    Rule rule = finding.change().rule();
-    return rule.breaks().stream().mapToInt(WORST_FIRST::indexOf).min().orElse(WORST_FIRST.size() + (rule == Rule.SCHEMA_ADDED ? 1 : 0));
+    return finding.isBreaking() ? finding.change().rule().breaks().stream().mapToInt(WORST_FIRST::indexOf).min().orElseThrow() : WORST_FIRST.size();
   }
 }

@@ -15,6 +15,10 @@ import java.util.function.Function;
  * @param stability the highest level, in the old document, among the operations that the change affects
  */
 public record Explanation(String sentence, List<String> usedBy, Stability stability) {
+  public Explanation(String sentence, List<String> usedBy) {
+    this(sentence, usedBy, Stability.STABLE);
+  }
+
   public static Function<Change, Explanation> between(Contract before, Contract after) {
     return between(before, after, Stability.EXTENSIONS);
   }

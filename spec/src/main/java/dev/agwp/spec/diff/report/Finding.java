@@ -30,10 +30,14 @@ public record Finding(Change change, Severity severity, String accepted, Lines l
     return change.rule().isBreaking() || (!change.rule().breaks().isEmpty() && (severity != Severity.info || accepted != null));
   }
 
+  boolean isUncompared() {
+    return change.rule() == Rule.NOT_COMPARED;
+  }
+
   /** For example "breaks old clients and generated source", or "compatible". */
   String verdict() {
     if (!isBreaking()) {
-      return change.rule() == Rule.NOT_COMPARED ? "needs review" : fails() ? "not allowed" : "compatible";
+      return isUncompared() ? "needs review" : fails() ? "not allowed" : "compatible";
     }
     return "breaks " + Prose.list(change.rule().breaks().stream().map(Finding::audience).toList());
   }

@@ -1,10 +1,8 @@
 package dev.agwp.spec.diff.report;
 
 import dev.agwp.spec.diff.Change;
-import dev.agwp.spec.diff.Rule;
 import dev.agwp.spec.diff.source.Location;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** One page that needs nothing else, with the lines of both documents side by side. */
@@ -41,14 +39,21 @@ final class HtmlReport {
   private static void document(StringBuilder page, DocumentResult document) {
     Comparison comparison = document.comparison();
     page.append("<h1>").append(heading(comparison)).append("</h1>\n<p>").append(escaped(document.summary())).append("</p>\n");
-    section(page, "Breaking changes", comparison, rule -> rule.isBreaking() || rule == Rule.VERSION_TOO_LOW);
-    section(page, "Compatible changes", comparison,
-        rule -> !rule.isBreaking() && rule != Rule.DESCRIPTION_CHANGED && rule != Rule.VERSION_TOO_LOW);
-    section(page, "Documentation changes", comparison, rule -> rule == Rule.DESCRIPTION_CHANGED);
+    List.of("Breaking changes", "Not compared", "Compatible changes", "Documentation changes").forEach(heading -> section(page, heading, comparison));
   }
 
-  private static void section(StringBuilder page, String heading, Comparison comparison, Predicate<Rule> rules) {
-    List<Finding> told = comparison.findings().stream().filter(finding -> rules.test(finding.change().rule())).toList();
+  private static String sectionOf(Finding finding) {
+    return switch (finding.change().rule()) {
+      case VERSION_TOO_LOW -> "Breaking changes";
+      case NOT_COMPARED -> "Not compared";
+      case DESCRIPTION_CHANGED -> "Documentation changes";
+      default -> finding.isBreaking() ? "Breaking changes" : "Compatible changes";
+    };
+  }
+
+  private static void section(StringBuilder page, String heading, Comparison comparison) {
+    List<Finding> told = comparison.findings().stream().filter(finding -> sectionOf(finding).equals(heading))
+        .sorted(Topic.ORDER).toList();
     if (told.isEmpty()) {
       return;
     }

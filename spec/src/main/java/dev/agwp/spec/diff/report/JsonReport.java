@@ -58,6 +58,9 @@ final class JsonReport {
       if (finding.accepted() != null) {
         node.put("accepted", finding.accepted());
       }
+      if (finding.explanation().isUnstable()) {
+        node.put("stability", finding.explanation().stability().toString());
+      }
       if (finding.impact() != null) {
         impact(node, finding.impact());
       }
@@ -73,7 +76,7 @@ final class JsonReport {
 
   private static String entries(Comparison comparison) {
     StringBuilder entries = new StringBuilder();
-    comparison.findings().stream().filter(finding -> finding.fails() && finding.isBreaking()).forEach(finding -> {
+    comparison.findings().stream().filter(finding -> finding.fails() && (finding.isBreaking() || finding.isUncompared())).forEach(finding -> {
       Change change = finding.change();
       entries.append("- rule: ").append(change.rule().id())
           .append("\n  place: ").append(quoted(change.place()))

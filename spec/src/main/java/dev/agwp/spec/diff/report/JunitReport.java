@@ -50,7 +50,7 @@ final class JunitReport {
   }
 
   private static boolean isLetPass(Finding finding) {
-    return finding.isBreaking() && !finding.fails();
+    return (finding.isBreaking() || finding.isUncompared()) && !finding.fails();
   }
 
   private static void test(XMLStreamWriter xml, String group, String name, Finding finding) throws XMLStreamException {

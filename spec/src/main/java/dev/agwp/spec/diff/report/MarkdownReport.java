@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A comment for a pull request: what fails is seen, the rest is folded. */
 public final class MarkdownReport {
@@ -24,7 +25,8 @@ public final class MarkdownReport {
   private static final int VALUE_CHARS_MAX = 2_000;
   /** For the title and each version, which are outside the sections. Escaping can turn one character into 12. */
   private static final int HEADING_CHARS_MAX = 100;
-  private static final Set<Rule> UNTOLD = Set.of(Rule.DESCRIPTION_CHANGED, Rule.SCHEMA_ADDED, Rule.NOT_COMPARED);
+  private static final String UNSTABLE_BREAKS = "Breaking (unstable operations)";
+  private static final Set<Rule> UNTOLD = Set.of(Rule.DESCRIPTION_CHANGED, Rule.SCHEMA_ADDED);
   private static final Pattern MARKUP = Pattern.compile("[^\\p{L}\\p{N} .,;'(){}:→…+/-]|:(?=[^ \\d])|(?i)(?<=www)\\.");
   /** GitHub finds names and issues in the rendered text, so that only something between the sign and the rest keeps it from that. */
   private static final Pattern CALLS = Pattern.compile("&#(?:35|64);");
@@ -53,7 +55,8 @@ public final class MarkdownReport {
     StringBuilder comment = new StringBuilder(heading(document));
     section(comment, "", comparison, Finding::fails, sharing);
     section(comment, "breaking but allowed", comparison, finding -> finding.isBreaking() && !finding.fails(), sharing);
-    section(comment, "compatible", comparison, finding -> !finding.isBreaking() && !finding.fails(), sharing);
+    section(comment, "not compared", comparison, finding -> finding.isUncompared() && !finding.fails(), sharing);
+    section(comment, "compatible", comparison, finding -> !finding.isBreaking() && !finding.isUncompared() && !finding.fails(), sharing);
     return comment.toString();
   }
 
@@ -92,13 +95,13 @@ public final class MarkdownReport {
 
   private static String changelog(String title, List<Finding> findings) {
     StringBuilder changelog = new StringBuilder("## ").append(text(title)).append("\n");
-    List<Finding> told = findings.stream().filter(finding -> !UNTOLD.contains(finding.change().rule())).toList();
-    for (String heading : List.of("Breaking", "Added", "Changed", "Deprecated", "Removed")) {
-      Map<String, List<String>> kinds = new LinkedHashMap<>();
+    List<Finding> told = findings.stream().filter(finding -> !UNTOLD.contains(finding.change().rule())).sorted(Topic.ORDER).toList();
+    for (String heading : List.of("Breaking", UNSTABLE_BREAKS, "Added", "Changed", "Deprecated", "Removed")) {
+      Map<String, List<Finding>> kinds = new LinkedHashMap<>();
       told.stream().filter(finding -> heading(finding).equals(heading))
-          .forEach(finding -> kinds.computeIfAbsent(kind(finding), none -> new ArrayList<>()).add(item(finding)));
+          .forEach(finding -> kinds.computeIfAbsent(kind(finding), none -> new ArrayList<>()).add(finding));
       changelog.append(kinds.isEmpty() ? "" : "\n### " + heading + "\n\n");
-      kinds.forEach((kind, items) -> changelog.append("- ").append(kind).append("\n").append(String.join("", items)));
+      kinds.forEach((kind, items) -> changelog.append("- ").append(kind).append("\n").append(items(items)));
     }
     return changelog.append(told.isEmpty() ? "\nNo changes that affect clients.\n" : "").toString();
   }
@@ -108,19 +111,25 @@ public final class MarkdownReport {
     return code(rule.id()) + (finding.isBreaking() ? " " + finding.verdict() + ". " + prose(rule.reason()) : "");
   }
 
-  private static String item(Finding finding) {
-    return "  - " + prose(finding.changelogMessage()) + "\n";
+  /** A status is often added to all operations at once, so each status gets one item. */
+  private static String items(List<Finding> findings) {
+    Stream<String> messages = findings.get(0).change().rule() == Rule.RESPONSE_STATUS_ADDED
+        ? ChangeGroup.of(findings).stream().map(group -> group.message("")) : findings.stream().map(Finding::changelogMessage);
+    return messages.map(message -> "  - " + prose(message) + "\n").collect(Collectors.joining());
   }
 
   private static String heading(Finding finding) {
     String rule = finding.change().rule().id();
-    return finding.isBreaking() ? "Breaking" : rule.contains("deprecat") || rule.startsWith("sunset") ? "Deprecated"
+    if (finding.isBreaking()) {
+      return finding.isUnstableBreak() ? UNSTABLE_BREAKS : "Breaking";
+    }
+    return rule.contains("deprecat") || rule.startsWith("sunset") ? "Deprecated"
         : rule.endsWith("-added") ? "Added" : rule.endsWith("-removed") ? "Removed" : "Changed";
   }
 
   /** @param folded under these words; open where there are none */
   private static void section(StringBuilder comment, String folded, Comparison comparison, Predicate<Finding> which, int sharing) {
-    List<Finding> told = comparison.findings().stream().filter(which).toList();
+    List<Finding> told = comparison.findings().stream().filter(which).sorted(Topic.ORDER).toList();
     if (told.isEmpty()) {
       return;
     }
