@@ -6,7 +6,7 @@ import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.Policy;
 import dev.agwp.spec.diff.consumers.Consumers;
 import dev.agwp.spec.diff.consumers.Traffic.Use;
-import dev.agwp.spec.diff.gate.AcceptedBreaks.Compared;
+import dev.agwp.spec.diff.gate.Approvals.Accepted;
 import dev.agwp.spec.diff.report.Comparison;
 import dev.agwp.spec.diff.report.DocumentResult;
 import dev.agwp.spec.diff.report.Explanation;
@@ -32,19 +32,19 @@ final class Check {
   private final Gate gate;
   private final Policy policy;
   private final List<Use> uses;
-  private final List<Compared> compared = new ArrayList<>();
+  private final Approvals approvals;
   private final Set<String> unusedExtensions;
   private final Set<String> unknownCalls = new LinkedHashSet<>();
   private final Set<Breaks> kindsWithoutSource;
-  private AcceptedBreaks unusedEntries;
+  private int compared;
   private boolean passesWithoutSource = true;
 
-  Check(Gate gate, Policy policy, List<Use> uses) {
+  Check(Gate gate, Policy policy, List<Use> uses, Approvals approvals) {
     this.gate = gate;
     this.policy = policy;
     this.uses = uses;
+    this.approvals = approvals;
     unusedExtensions = new LinkedHashSet<>(policy.extensions().keySet());
-    unusedEntries = gate.accepted();
     kindsWithoutSource = EnumSet.copyOf(gate.counts());
     kindsWithoutSource.remove(Breaks.GENERATED_SOURCE);
   }
@@ -92,7 +92,8 @@ final class Check {
       changes.add(gap.change());
       gapsByChange.put(gap.change(), gap);
     }
-    Gate documentGate = new Gate(gate.counts(), gate.severities(), unusedEntries, versionRule);
+    Accepted accepted = approvals.apply(older.origin(), newer.origin(), changes, old.version(), now.version());
+    Gate documentGate = new Gate(gate.counts(), gate.severities(), accepted, versionRule);
     List<Finding> findings = documentGate.judge(changes, old.version(), now.version(),
         change -> gapsByChange.containsKey(change) ? gapsByChange.get(change).lines() : lines.apply(change),
         change -> known == null || gapsByChange.containsKey(change) ? null : known.touchedBy(change),
@@ -101,15 +102,12 @@ final class Check {
     passesWithoutSource &= documentGate.passesWith(kindsWithoutSource, changes, old.version(), now.version());
     unusedExtensions.removeIf(name -> old.document().findValue(name) != null || now.document().findValue(name) != null);
     if (known != null) {
-      if (compared.isEmpty()) {
+      if (compared == 0) {
         unknownCalls.addAll(known.unknown());
       }
       unknownCalls.retainAll(Set.copyOf(known.unknown()));
     }
-    Compared document = new Compared(changes, now.version());
-    compared.add(document);
-    // An entry does not name its document, so it must not also accept an equal break in the next one.
-    unusedEntries = unusedEntries.withoutUsedBy(document);
+    compared++;
     return older.comparedTo(newer, findings);
   }
 
@@ -123,7 +121,7 @@ final class Check {
   }
 
   List<String> warnings() {
-    boolean several = compared.size() > 1;
+    boolean several = compared > 1;
     List<String> warnings = new ArrayList<>();
     unusedExtensions
         .forEach(name -> warnings.add("--extensions: " + (several ? "no" : "neither") + " document has " + name + "; check its spelling"));
@@ -134,7 +132,7 @@ final class Check {
     return warnings;
   }
 
-  List<String> acceptedBreaksWarnings() {
-    return gate.accepted().warnings(compared);
+  Approvals approvals() {
+    return approvals;
   }
 }

@@ -4,6 +4,7 @@ import dev.agwp.spec.diff.Breaks;
 import dev.agwp.spec.diff.Rule;
 import dev.agwp.spec.diff.consumers.Traffic;
 import dev.agwp.spec.diff.consumers.Traffic.Use;
+import dev.agwp.spec.diff.gate.Approvals.Accepted;
 import dev.agwp.spec.diff.gate.DocumentFinder.Selected;
 import dev.agwp.spec.diff.lint.LintRule;
 import dev.agwp.spec.diff.report.Comparison;
@@ -54,10 +55,10 @@ import picocli.CommandLine.TypeConversionException;
         "Compares two OpenAPI documents and reports what changed and what each change breaks. Reads OpenAPI 3.0 to 3.2 and Swagger 2.0, "
             + "as YAML or JSON, in one or several files.",
         ""},
-    footer = {"", "Other commands, each with --help: changelog, lint.",
+    footer = {"", "Other commands, each with --help: accept, changelog, lint.",
         "", "Options can also be set in contract-diff.yaml (or .yml) in the working directory. The command line overrides that file.",
         "", "Exit status: 0 if the check passes, 1 if a change fails it, 2 for invalid usage or input."})
-public final class ContractDiffCommand implements Callable<Integer> {
+public class ContractDiffCommand implements Callable<Integer> {
   private static final int BREAKS = 1;
 
   @Parameters(index = "0", arity = "0..1", paramLabel = "BEFORE",
@@ -85,11 +86,8 @@ public final class ContractDiffCommand implements Callable<Integer> {
       description = "List each change separately in the table and markdown formats. Default: group equal changes and abridge long lists.")
   private boolean listAll;
 
-  @Option(names = "--accepted", paramLabel = "FILE",
-      description = "Breaking changes to allow: a YAML list of entries with rule, place, before and after (as --format accepted prints them), "
-          + "version (info.version of AFTER, or a range such as \">=2.0.0 <3.0.0\"), justification and optionally expires (a date). "
-          + "Default: none.")
-  private Path accepted;
+  @Mixin
+  private AcceptOptions accepted;
 
   @Option(names = "--breaks", paramLabel = "KIND", split = ",",
       description = "The kinds of break that fail the check: old-clients, generated-source, wire-only (Protobuf) or old-servers (a new "
@@ -152,6 +150,7 @@ public final class ContractDiffCommand implements Callable<Integer> {
   public static int execute(Path folder, InputStream in, PrintStream out, PrintStream err, String... args) {
     // Not subcommands of picocli: it would inspect all of them at each start, and ask for BEFORE and AFTER with each.
     Object chosen = switch (args.length == 0 ? "" : args[0]) {
+      case "accept" -> new AcceptCommand(folder, in);
       case "changelog" -> new ChangelogCommand(folder, in);
       case "lint" -> new LintCommand(folder, in);
       default -> new ContractDiffCommand(folder, in);
@@ -189,7 +188,7 @@ public final class ContractDiffCommand implements Callable<Integer> {
       return CommandLine.ExitCode.USAGE;
     }
     try {
-      int status = line.execute(chosen instanceof ContractDiffCommand ? args : Arrays.copyOfRange(args, 1, args.length));
+      int status = line.execute(chosen.getClass() == ContractDiffCommand.class ? args : Arrays.copyOfRange(args, 1, args.length));
       if (status == 0 && out.checkError()) {
         line.getErr().println("cannot write to standard output: the disk may be full or the pipe closed");
         return CommandLine.ExitCode.USAGE;
@@ -249,7 +248,7 @@ public final class ContractDiffCommand implements Callable<Integer> {
     }
     List<Selected> selected = DocumentFinder.find(folder, base, documents);
     checkOutput(selected.stream().map(document -> new Origin(folder, document.path())).toList());
-    Check check = newCheck();
+    Check check = newCheck(selected.size());
     List<DocumentResult> results = new ArrayList<>();
     for (Selected document : selected) {
       try {
@@ -291,7 +290,7 @@ public final class ContractDiffCommand implements Callable<Integer> {
       command.commandLine().getErr().println(before + " names no revision, so the staged file is used instead of a commit; is a variable empty?");
     }
     checkOutput(List.of(older, newer));
-    Check check = newCheck();
+    Check check = newCheck(1);
     return report(List.of(DocumentResult.ofPair(compare(older, newer, check))), check);
   }
 
@@ -308,11 +307,14 @@ public final class ContractDiffCommand implements Callable<Integer> {
     return new Input(document, standardInput, scope.leftOut());
   }
 
-  private Check newCheck() {
-    AcceptedBreaks accepts =
-        accepted == null ? AcceptedBreaks.none() : new Origin(folder, accepted.toString()).parse(standardInput, AcceptedBreaks::parse);
+  boolean createsAcceptedFile() {
+    return false;
+  }
+
+  private Check newCheck(int documentCount) {
+    Approvals approvals = accepted.read(folder, standardInput, documentCount, createsAcceptedFile());
     List<Use> uses = consumers.stream().flatMap(file -> new Origin(folder, file).parse(standardInput, Traffic::parse).stream()).toList();
-    return new Check(new Gate(breaks, severities(), accepts, versionRule), scope.policy(), uses);
+    return new Check(new Gate(breaks, severities(), Accepted.NONE, versionRule), scope.policy(), uses, approvals);
   }
 
   private void checkOutput(List<Origin> inputs) {
@@ -323,7 +325,7 @@ public final class ContractDiffCommand implements Callable<Integer> {
     if (inputs.stream().anyMatch(written::isSameFile)) {
       throw new IllegalArgumentException("--output " + output + " is one of the documents");
     }
-    if (accepted != null && written.isSameFile(new Origin(folder, accepted.toString()))) {
+    if (written.isSameFile(accepted.file(folder))) {
       throw new IllegalArgumentException("--output " + output + " would overwrite the accepted breaks; write to another file and append it");
     }
     if (!Files.isDirectory(folder.resolve(output).toAbsolutePath().resolveSibling("."))) {
@@ -331,15 +333,15 @@ public final class ContractDiffCommand implements Callable<Integer> {
     }
   }
 
-  private int report(List<DocumentResult> results, Check check) throws IOException {
+  int report(List<DocumentResult> results, Check check) throws IOException {
     Report report = check.report(results);
-    print(format.write(report, listAll, this::width));
+    Approvals approvals = check.approvals();
+    print(format == Format.accepted ? approvals.entries(report, "", null) : format.write(report, listAll, this::width));
     check.warnings().forEach(command.commandLine().getErr()::println);
-    check.acceptedBreaksWarnings().forEach(warning -> command.commandLine().getErr().println(accepted + ": " + warning));
+    approvals.warnings().forEach(command.commandLine().getErr()::println);
     boolean fails = report.fails();
-    List<Finding> breaking = report.findings().stream().filter(finding -> finding.change().rule().isBreaking()).toList();
-    if (!fails && accepted != null && !breaking.isEmpty() && breaking.stream().allMatch(finding -> finding.accepted() != null)) {
-      command.commandLine().getErr().println("All breaking changes are accepted by " + accepted + ".");
+    if (approvals.acceptsAllBreaks(report)) {
+      command.commandLine().getErr().println("All breaking changes are accepted by " + approvals.file() + ".");
     }
     if (fails && output != null) {
       command.commandLine().getErr().println("The check failed. See the report in " + output + ".");

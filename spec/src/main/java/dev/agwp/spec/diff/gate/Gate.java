@@ -3,6 +3,7 @@ package dev.agwp.spec.diff.gate;
 import dev.agwp.spec.diff.Breaks;
 import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.Rule;
+import dev.agwp.spec.diff.gate.Approvals.Accepted;
 import dev.agwp.spec.diff.report.Explanation;
 import dev.agwp.spec.diff.report.Finding;
 import dev.agwp.spec.diff.report.Impact;
@@ -22,7 +23,7 @@ import java.util.function.Function;
  * @param severities what is decided for rules by themselves, which goes before all else but an accepted break
  * @param versionRule whether the version of the newer document must tell of what changed, and a new major one lets breaks pass
  */
-record Gate(Set<Breaks> counts, Map<Rule, Severity> severities, AcceptedBreaks accepted, boolean versionRule) {
+record Gate(Set<Breaks> counts, Map<Rule, Severity> severities, Accepted accepted, boolean versionRule) {
 
   /**
    * What fails comes first, then what else breaks somebody, each in the order of the changes.
@@ -37,7 +38,7 @@ record Gate(Set<Breaks> counts, Map<Rule, Severity> severities, AcceptedBreaks a
     for (Change change : changes) {
       Severity severity = severity(change);
       boolean mayBreak = usualSeverity(change.rule()) != Severity.info;
-      String reason = mayBreak ? accepted.justification(change, after) : null;
+      String reason = mayBreak || severity == Severity.error ? accepted.reason(change, severity == Severity.error) : null;
       if (reason == null && mayBreak && step != null && step.tellsOfABreak()) {
         reason = "Version " + after + " allows breaking changes.";
       }

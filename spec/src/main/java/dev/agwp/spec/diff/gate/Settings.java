@@ -24,7 +24,7 @@ final class Settings implements IDefaultValueProvider {
   static final String FILE = "contract-diff.yaml";
   private static final String ALTERNATIVE_FILE = "contract-diff.yml";
   private static final String LINT = "lint";
-  private static final Set<String> NO_SETTINGS = Set.of("help", "version");
+  private static final Set<String> NO_SETTINGS = Set.of("help", "version", "accept-all", "justification", "expires");
 
   private final JsonNode settings;
 

@@ -51,7 +51,10 @@ enum VersionStep {
   /** Whether it is as large as what was found asks for. Words ask for nothing. */
   boolean tellsOf(List<Finding> findings) {
     boolean breaks = findings.stream().anyMatch(finding -> finding.fails() && !finding.change().rule().breaks().isEmpty());
-    boolean adds = findings.stream().anyMatch(finding -> finding.change().rule().needsNewVersion());
-    return breaks ? this == MAJOR : !adds || compareTo(MINOR) >= 0;
+    return breaks ? this == MAJOR : coversAdditions(findings);
+  }
+
+  boolean coversAdditions(List<Finding> findings) {
+    return compareTo(MINOR) >= 0 || findings.stream().noneMatch(finding -> finding.change().rule().needsNewVersion());
   }
 }

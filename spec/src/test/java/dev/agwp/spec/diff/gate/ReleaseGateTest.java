@@ -30,6 +30,30 @@ final class ReleaseGateTest {
         justification: Nobody ever sent it, as two years of request logs show.
       """;
 
+  /** An accepted file, applied to the changes of one document. */
+  private record Entries(String yaml) {
+    private static final Origin DOCUMENT = new Origin(Path.of(""), "-");
+
+    List<Change> notAccepted(List<Change> changes, String version) {
+      return notAccepted(changes, version, LocalDate.EPOCH);
+    }
+
+    List<Change> notAccepted(List<Change> changes, String version, LocalDate today) {
+      Approvals.Accepted accepted = on(today).apply(DOCUMENT, DOCUMENT, changes, "1.0.0", version);
+      return changes.stream().filter(change -> accepted.reason(change, true) == null).toList();
+    }
+
+    List<String> warnings(List<Change> changes, String version, LocalDate today) {
+      Approvals approvals = on(today);
+      approvals.apply(DOCUMENT, DOCUMENT, changes, "1.0.0", version);
+      return approvals.warnings();
+    }
+
+    private Approvals on(LocalDate today) {
+      return new Approvals(new Origin(Path.of(""), "accepted.yaml"), AcceptedBreaks.parse(yaml), false, null, today);
+    }
+  }
+
   @Test
   void the_working_contract_breaks_no_released_one() throws IOException {
     Contract now = Contract.load();
@@ -37,7 +61,7 @@ final class ReleaseGateTest {
     assertThat(releases).isNotEmpty();
     for (Path release : releases) {
       List<Change> changes = ContractDiff.between(Contract.parse(Files.readString(release.resolve("openapi.yaml"))), now);
-      List<String> breaks = AcceptedBreaks.none().notAccepted(changes, now.version()).stream()
+      List<String> breaks = changes.stream().filter(change -> change.rule().isBreaking())
           .map(change -> "%s %s: %s -> %s".formatted(change.rule().id(), change.place(), change.before(), change.after()).strip()).toList();
       assertThat(IntendedBreaks.read().failures("contract", release.getFileName().toString(), breaks)).as("against " + release).isEmpty();
     }
@@ -75,7 +99,7 @@ final class ReleaseGateTest {
 
   @Test
   void a_break_passes_only_by_its_rule_its_place_and_its_version() {
-    AcceptedBreaks accepted = AcceptedBreaks.parse(ACCEPTED);
+    Entries accepted = new Entries(ACCEPTED);
 
     assertThat(accepted.notAccepted(List.of(A_BREAK), "2.0.0")).isEmpty();
     assertThat(accepted.notAccepted(List.of(A_BREAK), "2.0.1")).containsExactly(A_BREAK);
@@ -83,8 +107,7 @@ final class ReleaseGateTest {
     assertThat(accepted.notAccepted(List.of(elsewhere), "2.0.0")).containsExactly(elsewhere);
     Change other = new Change(Rule.FIELD_NUMBER_REUSED, "FailJobRequest.reason", "", "2");
     assertThat(accepted.notAccepted(List.of(other), "2.0.0")).containsExactly(other);
-    assertThat(AcceptedBreaks.parse("").notAccepted(List.of(A_BREAK), "2.0.0")).containsExactly(A_BREAK);
-    assertThat(AcceptedBreaks.none().notAccepted(List.of(new Change(Rule.OPERATION_ADDED, "x", "", "y")), "2.0.0")).isEmpty();
+    assertThat(new Entries("").notAccepted(List.of(A_BREAK), "2.0.0")).containsExactly(A_BREAK);
   }
 
   @Test
@@ -92,19 +115,19 @@ final class ReleaseGateTest {
     Change accepted = new Change(Rule.REQUEST_LIMIT_TIGHTENED, "FailJobRequest.message", "maxLength 4096", "maxLength 100");
     Change worse = new Change(Rule.REQUEST_LIMIT_TIGHTENED, "FailJobRequest.message", "maxLength 4096", "maxLength 3");
     String entry = ACCEPTED.replace("request-property-removed", "request-limit-tightened").replace(".reason", ".message");
-    AcceptedBreaks one =
-        AcceptedBreaks.parse(entry.replace("before: string", "before: maxLength 4096").replace("after: \"\"", "after: maxLength 100"));
+    Entries one =
+        new Entries(entry.replace("before: string", "before: maxLength 4096").replace("after: \"\"", "after: maxLength 100"));
 
     assertThat(one.notAccepted(List.of(accepted, worse), "2.0.0")).containsExactly(worse);
 
-    AcceptedBreaks asInOldFiles = AcceptedBreaks.parse(entry.replaceAll("(?m)^ +(before|after):.*\n", ""));
+    Entries asInOldFiles = new Entries(entry.replaceAll("(?m)^ +(before|after):.*\n", ""));
     assertThat(asInOldFiles.notAccepted(List.of(accepted, worse), "2.0.0")).isEmpty();
-    assertThat(asInOldFiles.warnings(List.of(accepted), "2.0.0")).singleElement().asString().contains("add before and after");
+    assertThat(asInOldFiles.warnings(List.of(accepted), "2.0.0", LocalDate.EPOCH)).singleElement().asString().contains("add before and after");
   }
 
   @Test
   void an_accepted_break_holds_for_its_range_of_versions_until_it_expires() {
-    AcceptedBreaks accepted = AcceptedBreaks.parse(ACCEPTED.replace("version: 2.0.0", "version: \">=2.0.0 <3.0.0\"") + "  expires: 2027-12-31\n");
+    Entries accepted = new Entries(ACCEPTED.replace("version: 2.0.0", "version: \">=2.0.0 <3.0.0\"") + "  expires: 2027-12-31\n");
     LocalDate lastDay = LocalDate.of(2027, 12, 31);
     List<Change> changes = List.of(A_BREAK);
 
@@ -118,7 +141,7 @@ final class ReleaseGateTest {
     }
     assertThat(accepted.notAccepted(changes, "2.0.0", lastDay.plusDays(1))).containsExactly(A_BREAK);
     assertThat(accepted.warnings(changes, "2.0.0", lastDay.plusDays(1))).containsExactly(
-        "entry 1 (request-property-removed FailJobRequest.reason) expired on 2027-12-31");
+        "accepted.yaml: entry 1 (request-property-removed FailJobRequest.reason) expired on 2027-12-31");
     assertThat(accepted.warnings(List.of(), "2.0.0", lastDay)).singleElement().asString().contains("matches no change: remove it");
   }
 
@@ -127,8 +150,8 @@ final class ReleaseGateTest {
     assertThatThrownBy(() -> AcceptedBreaks.parse(ACCEPTED.replace("version: 2.0.0", "version: ''"))).hasMessageContaining("entry 1 has no version");
     assertThatThrownBy(() -> AcceptedBreaks.parse(ACCEPTED.replace("place:", "where:"))).hasMessageContaining("entry 1 has no place");
     assertThatThrownBy(() -> AcceptedBreaks.parse(ACCEPTED + "  until: 3.0.0\n")).hasMessageContaining("unknown field until");
-    assertThatThrownBy(() -> AcceptedBreaks.parse(ACCEPTED.replace("request-property-removed", "request-property-added")))
-        .hasMessageContaining("not the id of a breaking rule");
+    assertThatThrownBy(() -> AcceptedBreaks.parse(ACCEPTED.replace("request-property-removed", "version-too-low")))
+        .hasMessageContaining("not the id of a rule that can be accepted");
     assertThatThrownBy(() -> AcceptedBreaks.parse(ACCEPTED.replaceAll("justification: .*", "justification: because")))
         .hasMessageContaining("who is affected");
     assertThatThrownBy(() -> AcceptedBreaks.parse(ACCEPTED.replace("  before: string\n", "")))

@@ -163,16 +163,22 @@ final class SeveralDocumentsTest {
 
   @Test
   void accepted_entry_applies_to_one_document() throws IOException {
+    String forUsers = ENTRY.replace("{", "{document: api/v1/users.yaml, ");
     write("accepted.yaml", ENTRY);
     write("api/v1/users.yaml", API.formatted("Users", 50));
-    assertThat(run("api/**", "--accepted=accepted.yaml").errors()).isEqualTo("All breaking changes are accepted by accepted.yaml.\n");
+    assertThat(run("api/v1/*", "--accepted=accepted.yaml").errors()).isEqualTo("All breaking changes are accepted by accepted.yaml.\n");
+    Run unnamed = run("api/**", "--accepted=accepted.yaml");
+    assertThat(unnamed.status()).isOne();
+    assertThat(unnamed.errors()).contains("the run has several documents: add \"document: api/v1/users.yaml\"");
 
+    write("accepted.yaml", forUsers);
+    assertThat(run("api/**", "--accepted=accepted.yaml").status()).isZero();
     write("api/orders.yaml", API.formatted("Orders", 50));
-    Run equalBreak = run("api/**", "--accepted=accepted.yaml");
-    assertThat(equalBreak.status()).isOne();
-    assertThat(equalBreak.errors()).contains("entry 1 (request-limit-tightened list limit) matches several documents");
+    for (String documents : List.of("api/**", "api/orders.yaml")) {
+      assertThat(run(documents, "--accepted=accepted.yaml").status()).isOne();
+    }
 
-    write("accepted.yaml", ENTRY + ENTRY + ENTRY.replace("list limit", "list size"));
+    write("accepted.yaml", forUsers + forUsers.replace("v1/users", "orders") + forUsers.replace("list limit", "list size"));
     Run repeated = run("api/**", "--accepted=accepted.yaml");
     assertThat(repeated.status()).isZero();
     assertThat(repeated.errors()).containsOnlyOnce("entry").contains("entry 3 (request-limit-tightened list size) matches no change");
