@@ -4,19 +4,27 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.document.Document;
+import dev.agwp.spec.diff.document.Document.Operation;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Compares with which credentials and which scopes a caller is let in. */
 final class AccessDiff {
-  /** The way of those that send nothing. A document that asks for nothing says it by not saying anything. */
-  private static final JsonNode NO_CREDENTIALS = JsonNodeFactory.instance.objectNode();
   private static final String SCOPES = "x-scopes";
+  /** The fields that have a meaning for each type of scheme. */
+  private static final Map<String, List<String>> SCHEME_FIELDS = Map.of("apiKey", List.of("in", "name"), "http", List.of("scheme"),
+      "openIdConnect", List.of("openIdConnectUrl"), "oauth2", List.of(), "mutualTLS", List.of());
+  /** The URLs that each OAuth flow uses, besides {@code refreshUrl}. */
+  private static final Map<String, List<String>> FLOW_URLS = Map.of("implicit", List.of("authorizationUrl"), "password", List.of("tokenUrl"),
+      "clientCredentials", List.of("tokenUrl"), "authorizationCode", List.of("authorizationUrl", "tokenUrl"),
+      "deviceAuthorization", List.of("deviceAuthorizationUrl", "tokenUrl"));
 
   private final Document before;
   private final Document after;
@@ -43,15 +51,20 @@ final class AccessDiff {
   }
 
   private static void scheme(Changes changes, String place, JsonNode old, JsonNode now) {
-    for (String keyword : List.of("type", "scheme", "in", "name", "openIdConnectUrl")) {
+    changes.changed(Rule.SECURITY_TIGHTENED, place + "type", old.path("type"), now.path("type"));
+    String type = old.path("type").asText();
+    for (String keyword : SCHEME_FIELDS.getOrDefault(type, List.of("scheme", "in", "name", "openIdConnectUrl"))) {
       boolean caseInsensitive = keyword.equals("scheme") || keyword.equals("name") && old.path("in").asText().equals("header");
       if (!caseInsensitive || !old.path(keyword).asText().equalsIgnoreCase(now.path(keyword).asText())) {
         changes.changed(Rule.SECURITY_TIGHTENED, place + keyword, old.path(keyword), now.path(keyword));
       }
     }
-    old.path("flows").forEachEntry((name, flow) -> flow(changes, place + "flows " + name, flow, now.path("flows").path(name)));
+    if (!type.equals("oauth2") && SCHEME_FIELDS.containsKey(type)) {
+      return;
+    }
+    old.path("flows").forEachEntry((name, flow) -> flow(changes, place + "flows " + name, name, flow, now.path("flows").path(name)));
     now.path("flows").properties().stream().filter(flow -> !old.path("flows").has(flow.getKey()))
-        .forEach(flow -> changes.added(Rule.SECURITY_LOOSENED, place + "flows", flow.getKey()));
+        .forEach(flow -> changes.added(Rule.SECURITY_HARMLESS, place + "flows", flow.getKey()));
   }
 
   /**
@@ -88,14 +101,13 @@ final class AccessDiff {
     return renamed;
   }
 
-  private static void flow(Changes changes, String place, JsonNode old, JsonNode now) {
+  private static void flow(Changes changes, String place, String name, JsonNode old, JsonNode now) {
     if (now.isMissingNode()) {
-      changes.removed(Rule.SECURITY_TIGHTENED, place, place.substring(place.lastIndexOf(' ') + 1));
+      changes.removed(Rule.SECURITY_TIGHTENED, place, name);
       return;
     }
-    for (String url : List.of("authorizationUrl", "deviceAuthorizationUrl", "tokenUrl", "refreshUrl")) {
-      changes.changed(Rule.SECURITY_TIGHTENED, place + " " + url, old.path(url), now.path(url));
-    }
+    Stream.concat(FLOW_URLS.getOrDefault(name, List.of("authorizationUrl", "tokenUrl")).stream(), Stream.of("refreshUrl")).forEach(
+        url -> changes.changed(old.has(url) ? Rule.SECURITY_TIGHTENED : Rule.SECURITY_HARMLESS, place + " " + url, old.path(url), now.path(url)));
     old.path("scopes").fieldNames().forEachRemaining(scope -> {
       if (!now.path("scopes").has(scope)) {
         changes.removed(Rule.SECURITY_TIGHTENED, place + " scopes", scope);
@@ -103,42 +115,49 @@ final class AccessDiff {
     });
     now.path("scopes").fieldNames().forEachRemaining(scope -> {
       if (!old.path("scopes").has(scope)) {
-        changes.added(Rule.SECURITY_LOOSENED, place + " scopes", scope);
+        changes.added(Rule.SECURITY_HARMLESS, place + " scopes", scope);
       }
     });
   }
 
-  void compare(String place, JsonNode old, JsonNode now) {
-    security(place, old.path("security"), now.path("security"));
-    scopes(place, old.path(SCOPES), now.path(SCOPES));
+  void compare(String place, Operation old, Operation now) {
+    security(place, new Credentials(before, old), new Credentials(after, now));
+    scopes(place, old.node().path(SCOPES), now.node().path(SCOPES));
   }
 
-  /** Each entry is one way to be let in; it stays open to whoever had it as long as some way asks for no more. */
-  private void security(String place, JsonNode old, JsonNode now) {
-    Set<JsonNode> was = ways(old, before.root().path("security"));
-    Set<JsonNode> is = ways(now, after.root().path("security"));
+  /** A client keeps its access as long as some requirement asks for no more than the one that it meets. */
+  private void security(String place, Credentials old, Credentials now) {
+    Set<JsonNode> was = old.alternatives();
+    Set<JsonNode> is = now.alternatives();
     if (was.equals(is)) {
       return;
     }
     Set<JsonNode> renamed = was.stream().map(this::withNewNames).collect(Collectors.toSet());
-    if (!renamed.equals(is)) {
-      boolean tighter = renamed.stream().anyMatch(way -> is.stream().noneMatch(other -> asksNoMore(other, way)));
-      changes.add(tighter ? Rule.SECURITY_TIGHTENED : Rule.SECURITY_LOOSENED, place, was.toString(), is.toString());
+    if (renamed.equals(is)) {
+      return;
     }
+    boolean tighter = renamed.stream().anyMatch(met -> !admits(is, met, scheme -> old.requiresAsParameter(now.carrier(scheme))));
+    // A client chooses to use a new scheme, so that alone does not break old servers.
+    boolean looser = is.stream().filter(met -> met.propertyStream().map(Map.Entry::getKey).allMatch(this::wasDefined))
+        .anyMatch(met -> !admits(renamed, met, scheme -> now.requiresAsParameter(old.carrier(scheme))));
+    changes.add(tighter ? Rule.SECURITY_TIGHTENED : looser ? Rule.SECURITY_LOOSENED : Rule.SECURITY_HARMLESS, place, was.toString(), is.toString());
   }
 
-  private static boolean asksNoMore(JsonNode way, JsonNode than) {
-    return way.properties().stream()
-        .allMatch(scheme -> than.has(scheme.getKey()) && each(than.get(scheme.getKey())).containsAll(each(scheme.getValue())));
+  private boolean wasDefined(String scheme) {
+    return before.root().at("/components/securitySchemes").has(scheme) || renames.containsValue(scheme);
   }
 
-  private static Set<JsonNode> ways(JsonNode own, JsonNode general) {
-    Set<JsonNode> ways = new LinkedHashSet<>();
-    (own.isMissingNode() ? general : own).forEach(ways::add);
-    return ways.isEmpty() ? Set.of(NO_CREDENTIALS) : ways;
+  /**
+   * Whether a client that meets one requirement also meets one of the alternatives.
+   *
+   * @param sentAsParameter whether the client sends the credentials of a scheme as a parameter
+   */
+  private static boolean admits(Set<JsonNode> alternatives, JsonNode met, Predicate<String> sentAsParameter) {
+    return alternatives.stream().anyMatch(requirement -> requirement.propertyStream().allMatch(scheme ->
+        (met.has(scheme.getKey()) || sentAsParameter.test(scheme.getKey())) && each(met.path(scheme.getKey())).containsAll(each(scheme.getValue()))));
   }
 
-  /** All that are named are needed. Where none was named anywhere, credentials had none that could be missing. */
+  /** Every listed scope is required. */
   private void scopes(String place, JsonNode old, JsonNode now) {
     Set<JsonNode> was = each(old);
     Set<JsonNode> is = each(now);

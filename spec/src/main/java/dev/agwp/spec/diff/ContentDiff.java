@@ -5,12 +5,14 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.SchemaDiff.Direction;
 import dev.agwp.spec.diff.document.Document;
+import dev.agwp.spec.diff.document.SchemaForm;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -43,7 +45,7 @@ final class ContentDiff {
         changes.add(Rule.MEDIA_TYPE_REWRITTEN, place, type, same.getKey());
       }
       bodies(place + " " + same.getKey(), body, same.getValue(), direction);
-      encodings(place + " " + same.getKey(), body, same.getValue());
+      encodings(place + " " + same.getKey(), body, same.getValue(), direction);
     }, () -> removed(place, type, body, is, direction)));
     added.forEach((type, body) -> {
       changes.added(request ? Rule.REQUEST_MEDIA_TYPE_ADDED : Rule.RESPONSE_MEDIA_TYPE_ADDED, place, type);
@@ -130,22 +132,30 @@ final class ContentDiff {
   }
 
   /** Compares how the parts of a form or multipart body are written. Parts can be nested. */
-  private void encodings(String place, JsonNode old, JsonNode now) {
+  private void encodings(String place, JsonNode old, JsonNode now, Direction direction) {
     Stream.of(old, now).flatMap(body -> body.path("encoding").propertyStream()).map(Map.Entry::getKey).distinct()
         .forEach(part -> encoding(place + " encoding " + part, old.path("encoding").path(part), now.path("encoding").path(part),
-            before.schema(old.path(SCHEMA)).path("properties").path(part)));
+            before.schema(old.path(SCHEMA)).path("properties").path(part), direction));
     for (int i = 0; i < Math.max(old.path("prefixEncoding").size(), now.path("prefixEncoding").size()); i++) {
-      encoding(place + " prefixEncoding " + i, old.path("prefixEncoding").path(i), now.path("prefixEncoding").path(i), MissingNode.getInstance());
+      encoding(place + " prefixEncoding " + i, old.path("prefixEncoding").path(i), now.path("prefixEncoding").path(i), MissingNode.getInstance(),
+          direction);
     }
-    encoding(place + " itemEncoding", old.path("itemEncoding"), now.path("itemEncoding"), MissingNode.getInstance());
+    encoding(place + " itemEncoding", old.path("itemEncoding"), now.path("itemEncoding"), MissingNode.getInstance(), direction);
   }
 
-  private void encoding(String place, JsonNode old, JsonNode now, JsonNode schema) {
+  private void encoding(String place, JsonNode old, JsonNode now, JsonNode schema, Direction direction) {
     if (old.equals(now)) {
       return;
     }
-    if (!HttpNames.mediaTypes(old.path("contentType").asText()).equals(HttpNames.mediaTypes(now.path("contentType").asText()))) {
-      changes.changed(Rule.ENCODING_CHANGED, place + " contentType", old.path("contentType"), now.path("contentType"));
+    Set<String> was = partTypes(old, schema);
+    Set<String> is = partTypes(now, schema);
+    if (!was.equals(is)) {
+      boolean covered = direction == Direction.REQUEST ? HttpNames.coversAll(is, was) : HttpNames.coversAll(was, is);
+      changes.changed(covered ? Rule.MEDIA_TYPE_COVERED : Rule.ENCODING_CHANGED, place + " contentType", old.path("contentType"),
+          now.path("contentType"));
+    }
+    if (!SchemaForm.areEquivalent(old.path("headers"), now.path("headers"))) {
+      changes.changed(Rule.NOT_COMPARED, place + " headers", old.path("headers"), now.path("headers"));
     }
     Serialisation values = new Serialisation(new Values(before, before.schema(schema)));
     for (String keyword : Serialisation.KEYWORDS) {
@@ -155,6 +165,17 @@ final class ContentDiff {
         changes.changed(Rule.ENCODING_CHANGED, place + " " + keyword, old.path(keyword), now.path(keyword));
       }
     }
-    encodings(place, old, now);
+    encodings(place, old, now, direction);
+  }
+
+  /** The media types of a part. Without {@code contentType}, its schema determines one. */
+  private Set<String> partTypes(JsonNode encoding, JsonNode schema) {
+    ObjectNode whole = before.schema(schema);
+    ObjectNode part = whole.has("items") ? before.schema(whole.get("items")) : whole;
+    String type = part.path("type").asText();
+    boolean binary = part.path("format").asText().matches("binary|byte") || part.has("contentEncoding") || part.has("contentMediaType");
+    String standard = type.equals("object") || part.has("properties") ? "application/json"
+        : Serialisation.SCALARS.contains(type) && !binary ? "text/plain" : "application/octet-stream";
+    return HttpNames.mediaTypes(encoding.path("contentType").asText(standard));
   }
 }

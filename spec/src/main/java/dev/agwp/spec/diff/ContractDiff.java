@@ -36,11 +36,13 @@ public final class ContractDiff {
   private final ExtensionDiff extensions;
   private final SdkExtensionDiff sdkExtensions;
   private final GeneratedClientDiff client;
+  private final List<String> stabilityExtensions;
 
   private ContractDiff(Contract before, Contract after, Policy policy, boolean readsBeside, Changes changes) {
     this.before = new Document(before, readsBeside);
     this.after = new Document(after, readsBeside);
     this.changes = changes;
+    stabilityExtensions = policy.stabilityExtensions();
     lifetimes = new Lifetimes(changes, policy.deprecationDays());
     extensions = new ExtensionDiff(this.before, this.after, changes, policy.extensions());
     sdkExtensions = new SdkExtensionDiff(changes, policy);
@@ -79,7 +81,7 @@ public final class ContractDiff {
     before.requireContent();
     after.requireContent();
     operations();
-    callbacks.compare("webhook ", before.webhooks(), after.webhooks(), Rule.WEBHOOK_ADDED, Rule.WEBHOOK_REMOVED);
+    webhooks();
     extensions.outsideOfOperations();
     components();
     schemasThatNothingUses();
@@ -99,7 +101,8 @@ public final class ContractDiff {
     was.forEach((key, old) -> {
       Match match = matches.get(key);
       if (match == null) {
-        changes.removed(lifetimes.isOver(old.node()) ? Rule.OPERATION_RETIRED : Rule.OPERATION_REMOVED, old.name(), old.method() + " " + old.path());
+        changes.add(lifetimes.isOver(old.node()) ? Rule.OPERATION_RETIRED : Rule.OPERATION_REMOVED, old.name(), old.method() + " " + old.path(), "",
+            deprecation(old.node()));
       } else {
         if (match.hasMoved() && !old.node().has("operationId")) {
           changes.add(Rule.GENERATED_METHOD_RENAMED, old.name(), old.method() + " " + old.path(), "",
@@ -117,6 +120,16 @@ public final class ContractDiff {
     });
   }
 
+  /** The notice that the clients of a removed operation had. */
+  private static String deprecation(JsonNode operation) {
+    if (!operation.path("deprecated").asBoolean()) {
+      return "It was not deprecated.";
+    }
+    String since = Change.text(operation.path("x-deprecated-since"));
+    String sunset = Change.text(operation.path("x-sunset"));
+    return "It was deprecated" + (since.isEmpty() ? "" : " on " + since) + (sunset.isEmpty() ? "" : ", with a sunset on " + sunset) + ".";
+  }
+
   private void operation(Operation old, Operation now) {
     String place = now.name();
     changes.changed(Rule.OPERATION_ID_CHANGED, place, old.node().path("operationId"), now.node().path("operationId"));
@@ -124,7 +137,8 @@ public final class ContractDiff {
     changes.words(place, old.node(), now.node());
     servers.of(place, old, now);
     lifetimes.compare(Rule.OPERATION_DEPRECATED, place, old.node(), now.node());
-    access.compare(place, old.node(), now.node());
+    stability(place, old, now);
+    access.compare(place, old, now);
     extensions.operation(place, old, now);
     sdkExtensions.compare(place, old.node(), now.node());
     errorCodes(place, old.node().path("x-error-codes"), now.node().path("x-error-codes"));
@@ -135,6 +149,17 @@ public final class ContractDiff {
     messages.responses(place, old.node().path("responses"), now.node().path("responses"));
     callbacks.compare(place + " callback ", before.callbacks(old), after.callbacks(now), Rule.CALLBACK_ADDED, Rule.CALLBACK_REMOVED);
     client.operation(old, now);
+  }
+
+  private void webhooks() {
+    Map<String, Operation> was = before.webhooks();
+    Map<String, Operation> is = after.webhooks();
+    callbacks.compare("webhook ", was, is, Rule.WEBHOOK_ADDED, Rule.WEBHOOK_REMOVED);
+    was.keySet().stream().filter(is::containsKey).forEach(key -> stability("webhook " + key, was.get(key), is.get(key)));
+  }
+
+  private void stability(String place, Operation old, Operation now) {
+    Stability.of(before, old, stabilityExtensions).compare(Stability.of(after, now, stabilityExtensions), place, changes);
   }
 
   private void errorCodes(String place, JsonNode old, JsonNode now) {

@@ -44,9 +44,18 @@ final class HttpNames {
         || (narrow.startsWith(wide.substring(0, wide.indexOf('*'))) && narrow.endsWith(wide.substring(wide.indexOf('*') + 1))));
   }
 
+  /** Whether each of the canonical media types is in {@code wide}, or in one of its ranges. */
+  static boolean coversAll(Set<String> wide, Set<String> types) {
+    return types.stream().allMatch(type -> wide.contains(type) || wide.stream().anyMatch(range -> covers(range, type)));
+  }
+
   /** The canonical media types of a comma-separated list. */
   static Set<String> mediaTypes(String list) {
     return Stream.of(list.split(",", -1)).map(HttpNames::mediaType).collect(Collectors.toSet());
+  }
+
+  static String withoutOrigin(String url) {
+    return ORIGIN.matcher(url).replaceFirst("");
   }
 
   /** A server URL to which a path can be appended, with its scheme and host in lower case and without a default port. */

@@ -1,7 +1,9 @@
 package dev.agwp.spec.diff;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.SchemaDiff.Direction;
 import dev.agwp.spec.diff.document.Document;
 import dev.agwp.spec.diff.document.SchemaForm;
@@ -109,7 +111,12 @@ final class MessageDiff {
       content(where, was.path("content"), written.get("content"), Direction.RESPONSE);
     }
     if (!written.path("headers").isEmpty()) {
-      headers(where, was.path("headers"), written.get("headers"), Direction.RESPONSE);
+      // An optional header of the covering response need not apply to each of its statuses.
+      ObjectNode expected = JsonNodeFactory.instance.objectNode();
+      was.path("headers").propertyStream().filter(header -> Document.isRequired(before.follow(header.getValue()))
+              || written.get("headers").propertyStream().map(Map.Entry::getKey).anyMatch(header.getKey()::equalsIgnoreCase))
+          .forEach(header -> expected.set(header.getKey(), header.getValue()));
+      headers(where, expected, written.get("headers"), Direction.RESPONSE);
     }
     if (!written.path("links").isEmpty()) {
       links(where, was.path("links"), written.get("links"));
@@ -184,7 +191,14 @@ final class MessageDiff {
       changes.add(Rule.ENCODING_CHANGED, place + " explode", String.valueOf(!exploded), String.valueOf(exploded));
     }
     changes.words(place, old, now);
-    schemas.inText().compare(place, old.path("schema"), now.path("schema"), direction);
+    TextValues was = TextValues.of(before, old);
+    TextValues is = TextValues.of(after, now);
+    // A list in a header is one text, but a list in a callback's query can repeat the parameter.
+    if (was.includesRetyped(is, true) || (was.isAnyText() && is.isList() && now.path("in").asText("header").equals("header"))) {
+      changes.add(Rule.RESPONSE_TYPE_NARROWED, place, was.typeWithItems(), is.typeWithItems());
+    } else {
+      schemas.inText().compare(place, old.path("schema"), now.path("schema"), direction);
+    }
     if (old.has("content") || now.has("content")) {
       content(place, old.path("content"), now.path("content"), direction);
     }

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.SchemaDiff.Direction;
 import dev.agwp.spec.diff.document.Document;
 import dev.agwp.spec.diff.document.Document.Operation;
-import dev.agwp.spec.diff.document.SchemaForm;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -20,7 +19,8 @@ import java.util.stream.Collectors;
 
 /** Compares the parameters of one operation. Path parameters are known by their place, the others by their name. */
 final class ParameterDiff {
-  private static final List<String> SCALARS = List.of("string", "integer", "number", "boolean");
+  private static final List<String> DEFAULTS = List.of("default", "x-server-default");
+  private static final String SENT_AS_CREDENTIAL = "Clients already send the value for a security scheme.";
 
   private final Document before;
   private final Document after;
@@ -54,8 +54,12 @@ final class ParameterDiff {
       onlyDeclared(place, was, is, "path", "");
       onlyDeclared(place, is, was, "", "path");
     }
+    Credentials oldCredentials = new Credentials(before, old);
     was.forEach((key, parameter) -> {
       if (HttpNames.isIgnoredParameter(after, parameter)) {
+        if (key.equals(Credentials.AUTHORIZATION) && is.containsKey(key)) {
+          requirement(place + " " + name(is.get(key)), parameter, is.get(key), oldCredentials.requires(key));
+        }
         messages.ignoredHeader(place + " " + name(parameter), name(parameter), parameter, is.getOrDefault(key, MissingNode.getInstance()));
       } else if (is.containsKey(key)) {
         String shared = Document.shared(wasWritten.get(key), isWritten.get(key));
@@ -63,7 +67,10 @@ final class ParameterDiff {
         if (!reordered && !name(parameter).equals(name(is.get(key)))) {
           changes.add(Rule.PATH_PARAMETER_RENAMED, where, name(parameter), name(is.get(key)));
         }
+        requirement(where, parameter, is.get(key), oldCredentials.requires(key));
         kept(where, parameter, is.get(key));
+      } else if (new Credentials(after, now).accepts(key)) {
+        changes.add(Rule.PARAMETER_REGROUPED, place + " " + name(parameter), parameter.path("in").asText(), "", "A security scheme declares it.");
       } else {
         moved.putAll(removedOrRegrouped(place, parameter, is.values()));
       }
@@ -77,6 +84,8 @@ final class ParameterDiff {
         oldOnesShift |= positions.indexOf(key) != i;
       } else if (moved.keySet().stream().anyMatch(field -> field.owner().equals(is.get(key)))) {
         addedGroup(place, is.get(key), moved);
+      } else if (Document.isRequired(is.get(key)) && oldCredentials.requires(key)) {
+        changes.withoutEffect(place + " " + name(is.get(key)), "in", "", is.get(key).path("in").asText(), SENT_AS_CREDENTIAL);
       } else {
         added(place, is.get(key), oldOnesShift);
       }
@@ -117,9 +126,10 @@ final class ParameterDiff {
         was.put("required", field.isAlwaysSent());
       }
       // A single value is written the same way with or without explode.
-      if (SCALARS.contains(type(before, was))) {
+      if (Serialisation.SCALARS.contains(TextValues.of(before, was).type())) {
         was.put("explode", effective(now.parameter(), "explode"));
       }
+      requirement(place + " " + now.name(), was, now.parameter(), false);
       kept(place + " " + now.name(), was, now.parameter());
     });
     return moved;
@@ -145,7 +155,8 @@ final class ParameterDiff {
   }
 
   private void added(String place, JsonNode parameter, boolean beforeOthers) {
-    if (Document.isRequired(parameter) && HttpNames.isIgnoredParameter(after, parameter)) {
+    // OpenAPI ignores an Authorization parameter too, but a server that requires it rejects clients without credentials.
+    if (Document.isRequired(parameter) && HttpNames.isIgnoredParameter(after, parameter) && !name(parameter).equalsIgnoreCase("authorization")) {
       messages.ignoredHeader(place + " " + name(parameter), name(parameter), MissingNode.getInstance(), parameter);
       return;
     }
@@ -155,23 +166,29 @@ final class ParameterDiff {
     lifetimes.added(place + " " + name(parameter), parameter);
   }
 
-  private void kept(String where, JsonNode old, JsonNode now) {
+  /** @param credential whether the old security requirements make every client send the value */
+  private void requirement(String where, JsonNode old, JsonNode now, boolean credential) {
     boolean required = Document.isRequired(now);
-    if (Document.isRequired(old) != required) {
+    if (Document.isRequired(old) == required) {
+      return;
+    }
+    if (required && credential) {
+      changes.withoutEffect(where, "required", "false", "true", SENT_AS_CREDENTIAL);
+    } else {
       changes.add(required ? Rule.PARAMETER_REQUIRED : Rule.PARAMETER_OPTIONAL, where, "", required ? "required" : "optional");
     }
+  }
+
+  private void kept(String where, JsonNode old, JsonNode now) {
     Serialisation.KEYWORDS.forEach(keyword -> serialisation(where, keyword, old, now));
     changes.words(where, old, now);
     lifetimes.compare(Rule.PARAMETER_DEPRECATED, where, old, now);
     sdkExtensions.compare(where, old, now);
-    String serverDefault = "x-server-default";
-    schemas.defaults(where, serverDefault, old, now, Document.isRequired(old));
+    defaults(where, "x-server-default", old, now, Document.isRequired(old));
     if (old.has("content") || now.has("content")) {
       content(where, old, now);
-    } else if (isReadAsBefore(before.schema(old.path("schema")), now)) {
-      changes.add(Rule.PARAMETER_TYPE_WIDENED, where, type(before, old), type(after, now));
     } else {
-      schemas.inText().compare(where, old.path("schema"), now.path("schema"), Direction.REQUEST, Document.isRequired(old));
+      values(where, old, now);
     }
     if (old.path("allowEmptyValue").asBoolean() != now.path("allowEmptyValue").asBoolean()) {
       boolean allowed = now.path("allowEmptyValue").asBoolean();
@@ -213,22 +230,42 @@ final class ParameterDiff {
     return new Serialisation(new Values(before, before.schema(schema)));
   }
 
-  /** A number is written as a text is, and one value as a list of one. */
-  private boolean isReadAsBefore(ObjectNode old, JsonNode parameter) {
-    ObjectNode now = after.schema(parameter.path("schema"));
-    String type = old.path("type").asText();
-    if (!SCALARS.contains(type) || type.equals(now.path("type").asText())) {
-      return false;
+  private void defaults(String where, String keyword, JsonNode oldOwner, JsonNode newOwner, boolean required) {
+    if (!TextValues.areSame(oldOwner.path(keyword), newOwner.path(keyword))) {
+      schemas.defaults(where, keyword, oldOwner, newOwner, required);
     }
-    boolean list =
-        now.path("type").asText().equals("array") && effective(parameter, "style").matches("form|simple") && now.path("minItems").asInt() < 2;
-    ObjectNode read = list ? after.schema(now.path("items")) : now;
-    return SchemaForm.areEquivalent(read, old) || read.path("type").asText().equals("string")
-        && read.properties().stream().allMatch(member -> member.getKey().equals("type") || SchemaForm.isNote(member.getKey()));
   }
 
-  private static String type(Document document, JsonNode parameter) {
-    return document.schema(parameter.path("schema")).path("type").asText();
+  /** Compares the schemas of a parameter whose values are sent as text. */
+  private void values(String where, JsonNode old, JsonNode now) {
+    TextValues was = TextValues.of(before, old);
+    TextValues is = TextValues.of(after, now);
+    boolean required = Document.isRequired(old);
+    if (is.includesRetyped(was, effective(now, "style").matches("form|simple"))) {
+      boolean lists = was.isList() && is.isList();
+      changes.add(Rule.PARAMETER_TYPE_WIDENED, where, lists ? was.typeWithItems() : was.type(), lists ? is.typeWithItems() : is.type());
+      DEFAULTS.forEach(keyword -> defaults(where, keyword, was.schema(), is.schema(), required));
+      return;
+    }
+    List<String> unnoticed = new ArrayList<>(DEFAULTS);
+    unnoticed.removeIf(key -> was.schema().path(key).equals(is.schema().path(key))
+        || !TextValues.areSame(was.schema().path(key), is.schema().path(key)));
+    String minimum = was.isList() ? "minItems" : "minLength";
+    if (isNeverEmpty(old, was) && isNeverEmpty(now, is) && was.schema().path(minimum).asInt() + is.schema().path(minimum).asInt() == 1) {
+      changes.withoutEffect(where, minimum, was.schema().path(minimum).asText(), is.schema().path(minimum).asText(),
+          "A request cannot carry an empty value here.");
+      unnoticed.add(minimum);
+    }
+    // The schemas as written keep their references, so a change to a shared schema is reported under its name.
+    schemas.inText().compare(where, unnoticed.isEmpty() ? old.path("schema") : was.schema().deepCopy().without(unnoticed),
+        unnoticed.isEmpty() ? now.path("schema") : is.schema().deepCopy().without(unnoticed), Direction.REQUEST, required);
+  }
+
+  /** An empty segment matches no path template, and an empty exploded list omits the parameter. */
+  private static boolean isNeverEmpty(JsonNode parameter, TextValues values) {
+    String style = effective(parameter, "style");
+    return parameter.path("in").asText().equals("path") ? style.equals("simple")
+        : values.isList() && Document.isRequired(parameter) && style.equals("form") && effective(parameter, "explode").equals("true");
   }
 
   /** As they are written; what the operation says goes before what its path says. */
@@ -239,9 +276,13 @@ final class ParameterDiff {
       String in = parameter.path("in").asText();
       // An operation has at most one querystring parameter, whose name is not sent.
       String which = in.equals("path") ? ordinal(operation.path(), name(parameter)) : in.equals("querystring") ? "0" : name(parameter);
-      byKey.put(in + " " + (in.equals("header") ? which.toLowerCase(Locale.ROOT) : which), written);
+      byKey.put(key(in, which), written);
     }
     return byKey;
+  }
+
+  static String key(String in, String name) {
+    return in + " " + (in.equals("header") ? name.toLowerCase(Locale.ROOT) : name);
   }
 
   private static Map<String, JsonNode> followed(Document document, Map<String, JsonNode> written) {

@@ -1,5 +1,6 @@
 package dev.agwp.spec.diff;
 
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -7,8 +8,9 @@ import java.util.Map;
  *
  * @param extensions that are part of the contract, each with the kind of change that breaks clients
  * @param deprecationDays the least time from a deprecation to its sunset; null for 12 months, checked only where the deprecation has a date
+ * @param stabilityExtensions the extensions that declare an operation's {@link Stability}
  */
-public record Policy(Map<String, BreaksWhen> extensions, Integer deprecationDays) {
+public record Policy(Map<String, BreaksWhen> extensions, Integer deprecationDays, List<String> stabilityExtensions) {
   public static final Policy DEFAULT = new Policy(Map.of(), null);
 
   /** The change of an extension's value that breaks clients. */
@@ -21,5 +23,13 @@ public record Policy(Map<String, BreaksWhen> extensions, Integer deprecationDays
     if (deprecationDays != null && deprecationDays < 0) {
       throw new IllegalArgumentException("--deprecation-days must be 0 or more, got " + deprecationDays);
     }
+    stabilityExtensions = stabilityExtensions.equals(List.of("none")) ? List.of() : stabilityExtensions;
+    stabilityExtensions.stream().filter(name -> !name.startsWith("x-")).findFirst().ifPresent(name -> {
+      throw new IllegalArgumentException("--stability-extensions takes names that begin with x-, or none, got " + name);
+    });
+  }
+
+  public Policy(Map<String, BreaksWhen> extensions, Integer deprecationDays) {
+    this(extensions, deprecationDays, Stability.EXTENSIONS);
   }
 }

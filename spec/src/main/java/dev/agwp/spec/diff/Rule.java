@@ -36,8 +36,9 @@ public enum Rule {
   STABILITY_RAISED("Clients can rely on a stronger promise of compatibility."),
   SECURITY_TIGHTENED("Clients that authenticate as before may be rejected.", OLD_CLIENTS),
   SECURITY_LOOSENED("Existing credentials still work, but older servers may reject the newly allowed ones.", OLD_SERVERS),
+  SECURITY_HARMLESS("Existing credentials still work."),
   SECURITY_SCHEME_RENAMED("Clients send the same credentials, but a regenerated client may configure them under the new name."),
-  SCOPES_INTRODUCED("Existing credentials have no scopes, so the operator must assign scopes before enforcing them."),
+  SCOPES_INTRODUCED("Existing credentials have no scopes, so clients will be rejected until their credentials get them.", OLD_CLIENTS),
   SCOPES_TIGHTENED("Clients whose credentials lack a required scope will be rejected.", OLD_CLIENTS),
   SCOPES_LOOSENED("More clients will have access, so check that this is intended.", OLD_SERVERS),
   EXTENSION_TIGHTENED("Your configuration specifies that this change breaks clients.", OLD_CLIENTS),
@@ -62,7 +63,7 @@ public enum Rule {
       OLD_CLIENTS, GENERATED_SOURCE),
   PARAMETER_RETIRED("The announced sunset has passed, and clients that still send the parameter may get different results.",
       OLD_CLIENTS, GENERATED_SOURCE),
-  PARAMETER_REGROUPED("The names in the query string are the same, but the generated method will have different arguments.", GENERATED_SOURCE),
+  PARAMETER_REGROUPED("Requests are the same, but the generated method will have different arguments.", GENERATED_SOURCE),
   PARAMETER_ADDED("Existing clients can omit the parameter."),
   PARAMETER_ADDED_BEFORE_OTHERS("Positional arguments will shift in generated code.", GENERATED_SOURCE),
   PARAMETER_ORDER_CHANGED("Positional arguments will shift in generated code.", GENERATED_SOURCE),
@@ -89,7 +90,7 @@ public enum Rule {
   RESPONSE_MEDIA_TYPE_REMOVED("Clients that expect this media type will fail.", OLD_CLIENTS),
   RESPONSE_MEDIA_TYPE_ORDER_CHANGED("Clients that accept any media type may get a different one.", OLD_CLIENTS),
   MEDIA_TYPE_REWRITTEN("Both media types describe the same format, so clients are not affected."),
-  MEDIA_TYPE_COVERED("The range includes the specific media type, so existing clients are not affected."),
+  MEDIA_TYPE_COVERED("The range or list includes the specific media type, so existing clients are not affected."),
   RESPONSE_HEADER_ADDED("Existing clients will ignore the header."),
   RESPONSE_HEADER_REMOVED("Clients that read the header will not find it.", OLD_CLIENTS),
   RESPONSE_HEADER_OPTIONAL("Clients that rely on the header will fail when it is missing.", OLD_CLIENTS),
@@ -226,6 +227,7 @@ public enum Rule {
   public Optional<Rule> earlier() {
     return Optional.ofNullable(switch (this) {
       case GENERATED_METHOD_RENAMED -> OPERATION_REMOVED;
+      case SECURITY_HARMLESS -> SECURITY_LOOSENED;
       case PARAMETER_RETIRED, PARAMETER_REGROUPED -> PARAMETER_REMOVED;
       case REQUEST_PROPERTY_RETIRED -> REQUEST_PROPERTY_REMOVED;
       case REQUEST_ENUM_VALUE_RETIRED -> REQUEST_ENUM_VALUE_REMOVED;

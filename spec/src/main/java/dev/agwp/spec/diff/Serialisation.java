@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 final class Serialisation {
   static final List<String> KEYWORDS = List.of("style", "explode", "allowReserved");
   static final String SAME_TEXT = "The value is serialised in the same way.";
+  static final Set<String> SCALARS = Set.of("string", "integer", "number", "boolean");
 
-  private static final Set<String> SCALARS = Set.of("string", "integer", "number", "boolean");
   /** Types that JSON writes as a URL does. */
   private static final Set<String> UNQUOTED = Set.of("integer", "number", "boolean");
   /** Styles that differ only in the delimiter between items. */

@@ -3,6 +3,7 @@ package dev.agwp.spec.diff;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.spec.diff.document.Document;
 import dev.agwp.spec.diff.document.Document.Operation;
+import dev.agwp.spec.diff.swagger.SwaggerConversion;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
 
 /** Compares where clients call: an operation's own servers go before those of its path, and these before those of the document. */
 final class ServerDiff {
+  private static final String SCHEMES = SwaggerConversion.SCHEMES;
+
   private final Document before;
   private final Document after;
   private final Changes changes;
@@ -74,12 +77,31 @@ final class ServerDiff {
   void ofAll(Collection<Match> matches) {
     compare("servers", before.root().path("servers"), after.root().path("servers"),
         matches.stream().filter(match -> !hasOwn(match.old())).toList());
+    schemes("servers", before.root().path(SCHEMES), after.root().path(SCHEMES), after.root().path("servers"));
   }
 
   void of(String place, Operation old, Operation now) {
     if (hasOwn(old) || hasOwn(now)) {
       compare(place + " servers", servers(before, old), servers(after, now), List.of(new Match(old, now)));
     }
+    if (old.node().has(SCHEMES) || now.node().has(SCHEMES)) {
+      schemes(place + " servers", schemes(before, old), schemes(after, now), servers(after, now));
+    }
+  }
+
+  private static JsonNode schemes(Document document, Operation operation) {
+    return (operation.node().has(SCHEMES) ? operation.node() : document.root()).path(SCHEMES);
+  }
+
+  /** Compares the schemes of a Swagger 2.0 document without a host, which no server URL can express. */
+  private void schemes(String place, JsonNode old, JsonNode now, JsonNode newServers) {
+    List<String> was = old.valueStream().map(scheme -> scheme.asText() + "://").toList();
+    List<String> is = now.valueStream().map(scheme -> scheme.asText() + "://").toList();
+    Collection<String> offered = is.isEmpty() ? urls(newServers).values() : is;
+    // A relative URL leaves the scheme open.
+    was.stream().filter(scheme -> offered.stream().allMatch(url -> url.contains("://") && !url.startsWith(scheme)))
+        .forEach(scheme -> changes.removed(Rule.SERVER_URL_REMOVED, place, scheme));
+    is.stream().filter(scheme -> !was.isEmpty() && !was.contains(scheme)).forEach(scheme -> changes.added(Rule.SERVER_URL_ADDED, place, scheme));
   }
 
   private static boolean hasOwn(Operation operation) {
@@ -113,11 +135,22 @@ final class ServerDiff {
       if (moved.isPresent() && users.stream().allMatch(match -> successor(base, match).isPresent())) {
         changes.add(Rule.PATH_PREFIX_MOVED, place, url, moved.get());
         added.values().removeIf(other -> other.equals(is.get(moved.get())));
-      } else {
+      } else if (users.stream().anyMatch(Match::hasMoved) || !isCompleted(old, base, offered)) {
         changes.removed(Rule.SERVER_URL_REMOVED, place, url);
       }
     });
     added.keySet().forEach(url -> changes.added(Rule.SERVER_URL_ADDED, place, url));
+  }
+
+  /** Whether the new servers only state what the old URL left open: its scheme, its host, or the whole URL if there was no server. */
+  private boolean isCompleted(JsonNode old, String base, Set<String> offered) {
+    if (base.startsWith("//")) {
+      return offered.contains("https:" + base) || offered.contains("http:" + base);
+    }
+    // If the document's servers stay, an operation that gets its own has moved away from the others.
+    JsonNode general = before.root().path("servers");
+    return old.equals(general) && !general.equals(after.root().path("servers"))
+        && (old.isEmpty() || offered.stream().map(HttpNames::withoutOrigin).anyMatch(base::equals));
   }
 
   /**

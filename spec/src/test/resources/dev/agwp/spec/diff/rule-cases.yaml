@@ -485,3 +485,149 @@ request widens to a range and changes:
 request narrows from a range:
   operation: "requestBody: {content: {'«*/*¦text/csv»': {}}}"
   rules: [request-media-type-removed, request-media-type-added]
+
+# Credentials as parameters and as schemes
+Authorization parameter added: {parameters: "«¦{name: authorization, in: header, required: true}»", rules: [parameter-required]}
+Authorization parameter becomes required:
+  parameters: "{name: Authorization, in: header, required: «false¦true»}"
+  rules: [parameter-required, ignored-header-changed]
+Authorization parameter repeats the scheme:
+  operation: "security: [{a: []}], parameters: [«¦{name: Authorization, in: header, required: true}»]"
+  components: "securitySchemes: {a: {type: http, scheme: bearer}}"
+  rules: [keyword-without-effect]
+Authorization parameter ends anonymous access:
+  operation: "security: [{a: []}, {}], parameters: [«¦{name: Authorization, in: header, required: true}»]"
+  components: "securitySchemes: {a: {type: http, scheme: bearer}}"
+  rules: [parameter-required]
+Authorization parameter becomes a scheme:
+  operation: "«parameters: [{name: Authorization, in: header, required: true}]¦security: [{a: []}]»"
+  components: "securitySchemes: {a: {type: http, scheme: bearer}}"
+  rules: [ignored-header-changed, security-harmless]
+key parameter becomes a scheme:
+  operation: "«parameters: [{name: token, in: query, required: true}]¦security: [{a: []}]»"
+  components: "securitySchemes: {a: {type: apiKey, in: query, name: token}}"
+  rules: [parameter-regrouped, security-harmless]
+optional key parameter becomes a required scheme:
+  operation: "«parameters: [{name: token, in: query}]¦security: [{a: []}]»"
+  components: "securitySchemes: {a: {type: apiKey, in: query, name: token}}"
+  rules: [parameter-regrouped, security-tightened]
+key parameter becomes a scheme in another location:
+  operation: "«parameters: [{name: token, in: cookie, required: true}]¦security: [{a: []}]»"
+  components: "securitySchemes: {a: {type: apiKey, in: query, name: token}}"
+  rules: [parameter-removed, security-tightened]
+scheme becomes a key parameter:
+  operation: "«security: [{a: []}]¦parameters: [{name: token, in: query, required: true}]»"
+  components: "securitySchemes: {a: {type: apiKey, in: query, name: token}}"
+  rules: [keyword-without-effect, security-harmless]
+Authorization parameter becomes a scheme with a scope:
+  operation: "«parameters: [{name: Authorization, in: header, required: true}]¦security: [{a: [feed]}]»"
+  components: "securitySchemes: {a: {type: openIdConnect, openIdConnectUrl: /oidc}}"
+  rules: [ignored-header-changed, security-tightened]
+anonymous access allowed:
+  operation: "security: [{a: []}«¦, {}»]"
+  components: "securitySchemes: {a: {type: apiKey, in: query, name: token}}"
+  rules: [security-loosened]
+new scheme as an alternative:
+  operation: "security: [{a: []}«¦, {b: []}»]"
+  components: "securitySchemes: {a: {type: mutualTLS}«¦, b: {type: http, scheme: basic}»}"
+  rules: [security-harmless]
+first scope of a document: {operation: "«¦x-scopes: [feed]»", rules: [scopes-introduced]}
+name of an HTTP scheme: {document: "components: {securitySchemes: {a: {type: http, scheme: basic«, name: Login¦»}}}", rules: []}
+scheme and flows of a key:
+  document: "components: {securitySchemes: {a: {type: apiKey, in: query, name: k«, scheme: bearer, flows: {password: {}}¦»}}}"
+  rules: []
+URL that a flow does not use:
+  document: "components: {securitySchemes: {a: {type: oauth2, flows: {password: {tokenUrl: /t«, authorizationUrl: /a¦»}}}}}"
+  rules: []
+URL that a flow uses:
+  document: "components: {securitySchemes: {a: {type: oauth2, flows: {password: {tokenUrl: /«t¦token»}}}}}"
+  rules: [security-tightened]
+refresh URL added:
+  document: "components: {securitySchemes: {a: {type: oauth2, flows: {password: {tokenUrl: /t«¦, refreshUrl: /r»}}}}}"
+  rules: [security-harmless]
+
+# Media types of parts
+request part accepts another type:
+  operation: "requestBody: {content: {multipart/mixed: {encoding: {a: {contentType: 'text/csv«¦, text/html»'}}}}}"
+  rules: [media-type-covered]
+request part accepts a range:
+  operation: "requestBody: {content: {multipart/mixed: {encoding: {a: {contentType: 'text/«csv¦*»'}}}}}"
+  rules: [media-type-covered]
+request part loses a type:
+  operation: "requestBody: {content: {multipart/mixed: {encoding: {a: {contentType: 'text/csv«, text/html¦»'}}}}}"
+  rules: [encoding-changed]
+response part gains a type: {content: "multipart/mixed: {encoding: {a: {contentType: 'text/csv«¦, text/html»'}}}", rules: [encoding-changed]}
+response part loses a type: {content: "multipart/mixed: {encoding: {a: {contentType: 'text/csv«, text/html¦»'}}}", rules: [media-type-covered]}
+default type of a part written out:
+  content: "multipart/mixed: {schema: {properties: {a: {type: object}}}«¦, encoding: {a: {contentType: application/json}}»}"
+  rules: []
+header of a part: {content: "multipart/mixed: {encoding: {a: {headers: {«¦Digest: {required: true}»}}}}", rules: [not-compared]}
+
+# Values that are sent as text
+text header becomes a boolean:
+  operation: "responses: {200: {headers: {Fed: {schema: {type: «string¦boolean»}}}}}"
+  rules: [response-type-narrowed]
+text header becomes a list:
+  operation: "responses: {200: {headers: {Ages: {schema: {type: «string¦array, items: {type: integer}»}}}}}"
+  rules: [response-type-narrowed]
+numeric header becomes text: {operation: "responses: {200: {headers: {Age: {schema: {type: «integer¦string»}}}}}", rules: [response-type-changed]}
+date header becomes a number:
+  operation: "responses: {200: {headers: {Born: {schema: {type: «string, format: date¦integer»}}}}}"
+  rules: [response-type-changed]
+listed values lose their quotes:
+  parameters: "{name: legs, in: query, schema: {type: «string, enum: ['2', '4']¦integer, enum: [2, 4]»}}"
+  rules: [parameter-type-widened]
+retyped list of values loses one:
+  parameters: "{name: legs, in: query, schema: {type: «string, enum: ['2', '4']¦integer, enum: [2]»}}"
+  rules: [request-type-changed]
+items of a parameter become text:
+  parameters: "{name: ids, in: query, schema: {type: array, items: {type: «integer¦string»}}}"
+  rules: [parameter-type-widened]
+retyped parameter changes its default:
+  parameters: "{name: legs, in: query, schema: {type: «integer, default: 2¦string, default: '4'»}}"
+  rules: [parameter-type-widened, default-changed]
+default of a parameter loses its quotes: {parameters: "{name: tame, in: query, schema: {type: boolean, default: «'true'¦true»}}", rules: []}
+default of a shared schema becomes a list:
+  parameters: "{name: ids, in: query, schema: @Ids}"
+  components: "schemas: {Ids: {type: array, items: {type: integer}, default: «'7'¦[7]»}}"
+  rules: []
+server default loses its quotes: {parameters: "{name: size, in: query, x-server-default: «'5'¦5»}", rules: []}
+quoted default changes its value: {parameters: "{name: size, in: query, schema: {default: «'5'¦6»}}", rules: [default-changed]}
+path parameter cannot be empty: {parameters: "{name: id, in: path, schema: {type: string«¦, minLength: 1»}}", rules: [keyword-without-effect]}
+path parameter needs two characters: {parameters: "{name: id, in: path, schema: {type: string«¦, minLength: 2»}}", rules: [request-limit-tightened]}
+query parameter can be empty: {parameters: "{name: id, in: query, schema: {type: string«¦, minLength: 1»}}", rules: [request-limit-tightened]}
+required exploded list cannot be empty:
+  parameters: "{name: ids, in: query, required: true, schema: {type: array«¦, minItems: 1»}}"
+  rules: [keyword-without-effect]
+
+# The first server
+first server of a document: {document: "paths: {/a: {get: {}}}«¦, servers: [{url: 'https://zoo.example/v1'}]»", rules: [server-url-added]}
+relative server gains a host: {document: "paths: {}, servers: [{url: '«¦https://zoo.example»/v1'}]", rules: [server-url-added]}
+relative server gains a host and another path:
+  document: "paths: {}, servers: [{url: '«/v1¦https://zoo.example/v2»'}]"
+  rules: [server-url-added, server-url-removed]
+server gains a scheme: {document: "paths: {}, servers: [{url: '«¦https:»//zoo.example'}]", rules: [server-url-added]}
+
+# Errors that a default response covered
+listed error omits an optional header:
+  operation: "responses: {default: {headers: {Retry-After: {}, Trace: {}}}«¦, 404: {headers: {trace: {}}}»}"
+  rules: [response-status-added]
+listed error omits a required header:
+  operation: "responses: {default: {headers: {Retry-After: {required: true}, Trace: {}}}«¦, 404: {headers: {Trace: {}}}»}"
+  rules: [response-status-added, response-header-removed]
+
+# Notice of a removal
+operation removed without notice: {document: "paths: {/a: {«get: {}¦»}}", rules: [operation-removed], detail: It was not deprecated.}
+operation removed after an undated notice:
+  document: "paths: {/a: {«get: {deprecated: true}¦»}}"
+  rules: [operation-removed]
+  detail: It was deprecated.
+operation removed after a dated notice:
+  document: "paths: {/a: {«get: {PAST}¦»}}"
+  rules: [operation-retired]
+  detail: It was deprecated on 2020-01-01, with a sunset on 2021-01-01.
+
+# Stability levels
+operation becomes beta: {operation: "«¦x-stability-level: beta»", rules: [stability-lowered]}
+operation leaves beta: {operation: "«x-stability-level: beta¦»", rules: [stability-raised]}
+webhook becomes beta: {document: "webhooks: {fed: {post: {«¦x-stability-level: beta»}}}", rules: [stability-lowered]}

@@ -62,7 +62,7 @@ final class ChangeSentence {
       case SUNSET_WITHOUT_DEPRECATION -> "Scheduled " + target + " for removal on " + after + " without deprecating it";
       case SINCE_ADDED, SINCE_CHANGED -> attribute("`x-since`");
       case STABILITY_LOWERED, STABILITY_RAISED -> attribute("the stability level");
-      case SECURITY_TIGHTENED, SECURITY_LOOSENED -> security();
+      case SECURITY_TIGHTENED, SECURITY_LOOSENED, SECURITY_HARMLESS -> security();
       case SECURITY_SCHEME_RENAMED -> "Renamed security scheme " + code(before) + " to " + code(after);
       case SCOPES_INTRODUCED, SCOPES_TIGHTENED, SCOPES_LOOSENED -> attribute("the required scopes");
       case EXTENSION_TIGHTENED, EXTENSION_LOOSENED, ENCODING_CHANGED, LINK_CHANGED, PARAMETER_STYLE_CHANGED -> value(target, before, after);

@@ -45,7 +45,7 @@ final class KeywordFinder {
       Line.of("^generated-signature-", "parameters", "requestBody", "responses"),
       Line.of("^generated-type-", "type", "format", "$ref", "items", "enum", "uniqueItems"),
       Line.of("^generated-member-", "enum", "properties", "oneOf", "anyOf"),
-      Line.of("^security-(tightened|loosened)$", "security"),
+      Line.of("^security-(tightened|loosened|harmless)$", "security"),
       Line.of("^scopes-", "x-scopes"),
       Line.of("^error-code-", "x-error-codes"),
       Line.of("^parameter-order-", "parameters"),

@@ -15,11 +15,13 @@ final class SwaggerLines {
     root.getOrAdd("components").alias("securitySchemes", root.get("securityDefinitions"));
     root.alias("servers", root.get("basePath"));
     root.alias("servers", root.get("host"));
+    root.alias("servers", root.get("schemes"));
     document.operations().values().forEach(operation -> addBodies(document, operation));
   }
 
   private static void addBodies(DocumentSource document, Operation operation) {
     SourceNode node = document.follow(operation.node());
+    node.alias("servers", node.get("schemes"));
     List<String> consumes = mediaTypes(document, node, "consumes", "application/json", "application/x-www-form-urlencoded", "multipart/form-data");
     for (SourceNode parameter : document.parameters(operation)) {
       if (parameter.text("in").equals("body")) {

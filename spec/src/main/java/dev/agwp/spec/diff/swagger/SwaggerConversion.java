@@ -20,6 +20,9 @@ import java.util.Map;
  * never called, so it opens no file or connection.
  */
 public final class SwaggerConversion {
+  /** The key under which a converted document without a host, and its operations, keep their schemes. */
+  public static final String SCHEMES = "x-contract-diff-schemes";
+
   private static final String JSON = "application/json";
   private static final String MULTIPART = "multipart/form-data";
   private static final String URL_ENCODED = "application/x-www-form-urlencoded";
@@ -45,6 +48,9 @@ public final class SwaggerConversion {
       throw new IllegalArgumentException("the document has no paths and no definitions: there is nothing to compare");
     }
     ObjectNode input = copy(root).retain("swagger", "host", "basePath", "schemes", "produces", "security", "securityDefinitions");
+    if (!root.has("host")) {
+      input.remove("schemes");
+    }
     if (input.path("produces").isEmpty()) {
       input.putArray("produces").add(JSON);
     }
@@ -53,6 +59,11 @@ public final class SwaggerConversion {
     if (!root.has("host") && !root.has("basePath")) {
       converted.remove("servers");
     }
+    if (!root.has("host")) {
+      addSchemes(root, converted);
+    }
+    source.operations(source.twins()).values()
+        .forEach(each -> addSchemes(each.node(), converted.path("paths").path(each.path()).path(each.method())));
     root.forEachEntry((key, value) -> {
       if (key.startsWith("x-") || List.of("info", "tags", "externalDocs").contains(key)) {
         converted.set(key, value);
@@ -62,6 +73,21 @@ public final class SwaggerConversion {
     converted.withObjectProperty("components").set("schemas", copy(source.follow(root.path("definitions"))));
     schemas.redirect(converted);
     return converted.put(Document.FROM_SWAGGER, true);
+  }
+
+  /** The converter drops the schemes of an operation, and those of a document without a host. */
+  private void addSchemes(JsonNode owner, JsonNode converted) {
+    JsonNode root = source.root();
+    JsonNode schemes = owner.path("schemes");
+    if (schemes.isEmpty() || !(converted instanceof ObjectNode target) || (!owner.has("swagger") && schemes.equals(root.path("schemes")))) {
+      return;
+    }
+    if (root.has("host")) {
+      ArrayNode servers = target.putArray("servers");
+      schemes.forEach(scheme -> servers.addObject().put("url", scheme.asText() + "://" + root.get("host").asText() + root.path("basePath").asText()));
+    } else {
+      target.set(SCHEMES, schemes);
+    }
   }
 
   private static ObjectNode runConverter(ObjectNode input) {
