@@ -13,8 +13,15 @@ inputs:
     description: The path of the input document in the base, for the one pull request that moves it.
   breaks:
     description: >-
-      The kinds of break that fail the job, separated by commas: old-clients, old-servers, generated-source or wire-only. By default, the breaks of
-      contract-diff.yaml, or else all.
+      The kinds of break that fail the job, separated by commas: old-clients, generated-source, wire-only or old-servers. By default, the breaks of
+      contract-diff.yaml, or else all but old-servers.
+  approval-label:
+    description: >-
+      A pull request label that accepts all breaks. Anyone with triage rights can set labels, so there is no default. The approval holds only in the
+      run that adding the label starts, so the workflow must run on the types labeled and unlabeled.
+  keep-approval:
+    description: If true, approval-label holds for as long as the pull request has the label, even for commits that are pushed later.
+    default: 'false'
   comment:
     description: If true, keep one pull request comment up to date with the report. The job needs write permission for pull-requests.
     default: 'false'
@@ -74,6 +81,8 @@ runs:
         BASE_DOCUMENT: ${{ inputs.base-document }}
         BREAKS: ${{ inputs.breaks }}
         COMMENT: ${{ inputs.comment }}
+        LABEL: ${{ inputs.approval-label }}
+        KEEP_APPROVAL: ${{ inputs.keep-approval }}
         PULL_REQUEST: ${{ github.event.pull_request.head.sha }}
         JAR: ${{ steps.tool.outputs.jar }}
       run: |
@@ -81,6 +90,7 @@ runs:
         if [ -n "$DOCUMENT" ] && [ -n "$DOCUMENTS" ]; then reject 'Set only one input: document or documents.'; fi
         if [ -n "$BASE_DOCUMENT" ] && [ -z "$DOCUMENT" ]; then reject 'The input base-document needs the input document.'; fi
         if [ "${COMMENT:-false}" != false ] && [ "$COMMENT" != true ]; then reject 'The input comment must be true or false.'; fi
+        if [ "${KEEP_APPROVAL:-false}" != false ] && [ "$KEEP_APPROVAL" != true ]; then reject 'The input keep-approval must be true or false.'; fi
         export GIT_NO_REPLACE_OBJECTS=1
         # git does not search for a repository that another user owns, as in a container job. Naming it works in every version of git.
         if [ -e .git ]; then export GIT_DIR=$PWD/.git GIT_WORK_TREE=$PWD; fi
@@ -106,6 +116,18 @@ runs:
           done <<< "$DOCUMENT${DOCUMENTS//$'\r'/}"
         fi
         if [ -n "$BREAKS" ]; then arguments+=("--breaks=${BREAKS//[[:space:]]/}"); fi
+        if [ -n "$LABEL" ]; then
+          command -v jq > /dev/null || reject 'The input approval-label needs jq.'
+          # Only the event that adds the label proves that the label is newer than the last commit.
+          label_state=$(jq -r --arg name "$LABEL" 'def approves: (.name // "" | ascii_downcase) == ($name | ascii_downcase);
+            if any(.pull_request.labels[]?; approves) | not then "absent"
+            elif .action == "labeled" and (.label | approves) then "added" else "present" end' "$GITHUB_EVENT_PATH")
+          if [ "$label_state" = added ] || { [ "$label_state" = present ] && [ "$KEEP_APPROVAL" = true ]; }; then
+            arguments+=("--accept-all=The pull request has the label $LABEL.")
+          elif [ "$label_state" = present ]; then
+            echo "::notice::The label $LABEL was added before this run. To approve the current commit, remove the label and add it again."
+          fi
+        fi
         compare() { java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar "$JAR" "${arguments[@]}" "$@"; }
         # The last run decides the result.
         compare --format markdown --output "$GITHUB_STEP_SUMMARY" || true

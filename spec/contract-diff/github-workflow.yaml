@@ -1,7 +1,9 @@
 # Copy to .github/workflows/contract.yaml. OWNER/REPO is the AGWP repository on GitHub, and REF is a tag or commit of it.
 # What breaks stands beside its line; all else is in the summary of the run.
 name: contract
-on: pull_request
+on:
+  pull_request:
+    types: [opened, synchronize, reopened, labeled, unlabeled] # the last two only for approval-label
 permissions:
   contents: read
   pull-requests: write # only for the comment
@@ -22,5 +24,7 @@ jobs:
           documents: |
             api/openapi.yaml
           # Remove this line if you publish generated SDKs, so that breaks of their source also fail.
-          breaks: old-clients,old-servers,wire-only
+          breaks: old-clients,wire-only
           comment: true
+          # Lets anyone who can set labels accept the breaks of a pull request.
+          # approval-label: breaking-change-approved

@@ -13,7 +13,7 @@ contract-diff:
     - base=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-${CI_MERGE_REQUEST_DIFF_BASE_SHA:?is not set, as in a merge request without changes}}
     - git fetch --depth 1 origin "$base"
     # Remove --breaks if you publish generated SDKs, so that breaks of their source also fail.
-    - compare() { java -jar tools/contract-diff.jar --base "$base" --documents api/openapi.yaml --breaks old-clients,old-servers,wire-only "$@"; }
+    - compare() { java -jar tools/contract-diff.jar --base "$base" --documents api/openapi.yaml --breaks old-clients,wire-only "$@"; }
     # The second run decides the result.
     - compare --format junit --output contract.xml || true
     - compare

@@ -114,7 +114,7 @@ final class AcceptCommand extends ContractDiffCommand {
     return finding.change().rule() == Rule.VERSION_TOO_LOW;
   }
 
-  /** An accepted break needs no new major version, but an addition still needs a new minor version. */
+  /** An accepted break needs no new major version, but like an addition it needs a new minor version. */
   private static boolean needsHigherVersion(Comparison comparison) {
     return comparison.findings().stream().anyMatch(AcceptCommand::isVersionTooLow)
         && !VersionStep.of(comparison.before(), comparison.after()).coversAdditions(comparison.findings());

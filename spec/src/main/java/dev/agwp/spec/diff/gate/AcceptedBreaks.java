@@ -1,6 +1,7 @@
 package dev.agwp.spec.diff.gate;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.agwp.spec.SplitDocument;
 import dev.agwp.spec.Trees;
 import dev.agwp.spec.diff.Change;
@@ -57,7 +58,7 @@ final class AcceptedBreaks {
 
     /** An entry can name the root file in a reference to one of its schemas, where the report has a local reference. */
     private static boolean matches(String accepted, String reported) {
-      return accepted.equals(reported) || withLocalReferences(accepted).equals(reported);
+      return accepted.equals(Change.text(TextNode.valueOf(reported))) || withLocalReferences(accepted).equals(reported);
     }
 
     private static String withLocalReferences(String value) {

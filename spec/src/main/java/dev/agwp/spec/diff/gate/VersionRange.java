@@ -49,7 +49,8 @@ final class VersionRange {
 
   /** @throws IllegalArgumentException when the version is no number, and there are limits to compare it with */
   boolean holds(String version) {
-    return limits.stream().allMatch(limit -> limit.allows(version));
+    // A version can contain spaces, which otherwise separate limits.
+    return text.equals(version) || limits.stream().allMatch(limit -> limit.allows(version));
   }
 
   @Override

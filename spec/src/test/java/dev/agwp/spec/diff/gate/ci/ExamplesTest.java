@@ -27,6 +27,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The examples for other people's CI do what they say, in a clone as a CI makes it. */
 @CiTier
@@ -135,6 +137,7 @@ final class ExamplesTest {
   @Test
   void action_compares_every_listed_or_configured_document() throws IOException {
     Files.writeString(clone.resolve("new shop.yaml"), SHOP.replace("Shop", "Other").replace("rders", "ffers"));
+    run(clone, "git add 'new shop.yaml'").orThrow();
     String listed = action(Map.of("documents", "new shop.yaml\r\n\n  api/*.yaml \n"));
     run(clone, listed).orThrow();
     assertThat(clone.resolve("summary.md")).content().contains("new shop.yaml");
@@ -171,11 +174,52 @@ final class ExamplesTest {
 
   @Test
   void action_rejects_invalid_inputs() throws IOException {
-    for (Map<String, String> inputs : List.of(Map.of("document", "a", "documents", "b"), Map.of("base-document", "a"), Map.of("comment", "yes"))) {
+    for (Map<String, String> inputs : List.of(Map.of("document", "a", "documents", "b"), Map.of("base-document", "a"), Map.of("comment", "yes"),
+        Map.of("keep-approval", "yes"))) {
       Command.Finished result = run(clone, action(inputs));
       assertThat(result.output()).startsWith("::error::");
       assertThat(result.status()).isEqualTo(2);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(textBlock = """
+      # approval-label, keep-approval, event, its label, label of the pull request, status
+      api ok,           false,         labeled,     API ok, API ok,  0
+      api ok,           false,         synchronize, '',     api ok,  1
+      api ok,           false,         labeled,     other,  api ok,  1
+      api ok,           true,          synchronize, '',     api ok,  0
+      api ok,           true,          unlabeled,   api ok, api ok2, 1
+      '',               true,          labeled,     api ok, api ok,  1
+      """)
+  void label_approves_the_commit_on_which_it_was_added(String input, String keep, String event, String eventLabel, String label, int status)
+      throws IOException {
+    Files.writeString(clone.resolve("api/openapi.yaml"), SHOP.replace("get:", "put:"));
+
+    Command.Finished result = run(clone,
+        event(event, eventLabel, label) + action(Map.of("documents", "api/openapi.yaml", "approval-label", input, "keep-approval", keep)));
+
+    assertThat(result.status()).as(result.output()).isEqualTo(status);
+    String summary = Files.readString(clone.resolve("summary.md"));
+    assertThat(summary).contains("GET /orders");
+    assertThat(summary.contains("Accepted: The pull request has the label api ok.")).as(summary).isEqualTo(status == 0);
+  }
+
+  @Test
+  void label_does_not_approve_an_invalid_document() throws IOException {
+    Files.writeString(clone.resolve("api/openapi.yaml"), "paths: [");
+
+    assertThat(run(clone, event("labeled", "ok", "ok") + action(Map.of("document", "api/openapi.yaml", "approval-label", "ok"))).status())
+        .isEqualTo(2);
+  }
+
+  /** Writes the payload of a pull request event, and returns the line of shell that names it. */
+  private String event(String action, String eventLabel, String label) throws IOException {
+    assumeTrue(Command.isInstalled("jq") || Command.inCi(), "jq is not installed");
+    Files.writeString(folder.resolve("event.json"), """
+        {"action": "%s", "label": {"name": "%s"}, "pull_request": {"labels": [{"name": "other"}, {"name": "%s"}]}}
+        """.formatted(action, eventLabel, label));
+    return "GITHUB_EVENT_PATH=../event.json\n";
   }
 
   @Test
