@@ -19,4 +19,8 @@ while [ "$folder" != . ] && [ "$folder" != / ]; do
   fi
   folder=$(dirname "$folder")
 done
+if [ -e "$document" ] && ! git cat-file -e ":$document" 2> /dev/null; then
+  echo "contract-diff: git does not track $document, so it would never be compared; stage it with git add, also if it is generated" >&2
+  exit 2
+fi
 echo "contract-diff: this branch has no $document to compare with" >&2

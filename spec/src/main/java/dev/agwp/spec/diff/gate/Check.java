@@ -35,6 +35,7 @@ final class Check {
   private final Approvals approvals;
   private final Set<String> unusedExtensions;
   private final Set<String> unknownCalls = new LinkedHashSet<>();
+  private final List<String> invalidBases = new ArrayList<>();
   private final Set<Breaks> kindsWithoutSource;
   private int compared;
   private boolean passesWithoutSource = true;
@@ -58,6 +59,7 @@ final class Check {
       String problem = base.problem(policy).orElseThrow(() -> failure);
       newer.validate(policy);
       base.requireRepairableBy(newer);
+      invalidBases.add("The old document is invalid, so a breaking change may be missed: " + problem);
       Input older = base.completedFrom(newer, policy).orElse(null);
       if (older == null) {
         return compare(newer, newer, newer.linesOfChangesTo(newer), false, List.of(Gap.ofInvalidBase(newer, problem)));
@@ -85,21 +87,23 @@ final class Check {
     Contract old = older.contract();
     Contract now = newer.contract();
     Consumers known = uses.isEmpty() ? null : new Consumers(uses, old, now);
-    Supplier<Function<Change, Explanation>> explanations = Background.start(() -> Explanation.between(old, now));
+    Supplier<Function<Change, Explanation>> explanations = Background.start(() -> Explanation.between(old, now, policy.stabilityExtensions()));
     List<Change> changes = new ArrayList<>(older.changesTo(newer, policy));
-    Map<Change, Gap> gapsByChange = new HashMap<>();
+    Map<Change, Lines> gapLines = new HashMap<>();
+    Map<Change, Explanation> explained = new HashMap<>();
     for (Gap gap : gaps) {
       changes.add(gap.change());
-      gapsByChange.put(gap.change(), gap);
+      gapLines.put(gap.change(), gap.lines());
+      explained.put(gap.change(), gap.explanation());
     }
     Accepted accepted = approvals.apply(older.origin(), newer.origin(), changes, old.version(), now.version());
     Gate documentGate = new Gate(gate.counts(), gate.severities(), accepted, versionRule);
+    Function<Change, Explanation> explain = change -> explained.computeIfAbsent(change, explanations.get());
     List<Finding> findings = documentGate.judge(changes, old.version(), now.version(),
-        change -> gapsByChange.containsKey(change) ? gapsByChange.get(change).lines() : lines.apply(change),
-        change -> known == null || gapsByChange.containsKey(change) ? null : known.touchedBy(change),
-        change -> gapsByChange.containsKey(change) ? gapsByChange.get(change).explanation() : explanations.get().apply(change));
+        change -> gapLines.containsKey(change) ? gapLines.get(change) : lines.apply(change),
+        change -> known == null || gapLines.containsKey(change) ? null : known.touchedBy(change), explain);
 
-    passesWithoutSource &= documentGate.passesWith(kindsWithoutSource, changes, old.version(), now.version());
+    passesWithoutSource &= documentGate.passesWith(kindsWithoutSource, changes, old.version(), now.version(), explain);
     unusedExtensions.removeIf(name -> old.document().findValue(name) != null || now.document().findValue(name) != null);
     if (known != null) {
       if (compared == 0) {
@@ -122,7 +126,7 @@ final class Check {
 
   List<String> warnings() {
     boolean several = compared > 1;
-    List<String> warnings = new ArrayList<>();
+    List<String> warnings = new ArrayList<>(invalidBases);
     unusedExtensions
         .forEach(name -> warnings.add("--extensions: " + (several ? "no" : "neither") + " document has " + name + "; check its spelling"));
     if (!unknownCalls.isEmpty()) {

@@ -6,6 +6,7 @@ import dev.agwp.spec.diff.Stability;
 import dev.agwp.spec.diff.report.Explanation;
 import dev.agwp.spec.diff.source.ChangeLines.Lines;
 import dev.agwp.spec.diff.source.Location;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -18,11 +19,13 @@ record Gap(Change change, Lines lines, Explanation explanation) {
 
   /** Both documents read the same version of these files. A description cannot hide a break. */
   static List<Gap> ofSharedFiles(Input older, Input newer) {
-    return older.sharedWith(newer).stream().filter(file -> !PROSE_FILE.matcher(file.name()).matches())
-        .map(file -> of(file, new Change(Rule.NOT_COMPARED, file.name(), "shared", "shared",
-                "Specify BEFORE as REVISION:FILE, or give it its own copy of the referenced files."),
-            "Could not compare `" + file.name() + "`, which both documents share."))
-        .toList();
+    return older.sharedWith(newer).stream().map(file -> Path.of(file.name()).normalize().toString())
+        .filter(PROSE_FILE.asMatchPredicate().negate()).distinct().map(Gap::ofSharedFile).toList();
+  }
+
+  private static Gap ofSharedFile(String file) {
+    String advice = "Specify BEFORE as REVISION:FILE, or give it its own copy of the referenced files.";
+    return of(file, new Change(Rule.NOT_COMPARED, file, "shared", "shared", advice), "Could not compare `" + file + "`, which both documents share.");
   }
 
   static Gap ofInvalidBase(Input newer, String problem) {
@@ -39,15 +42,15 @@ record Gap(Change change, Lines lines, Explanation explanation) {
   }
 
   private static Gap ofRepair(Input newer, String problem, String sentence) {
-    return of(newer.origin(), repair("The error is: " + problem.lines().findFirst().orElse("").replaceFirst("\\.?$", ".")), sentence);
+    return of(newer.origin().name(), repair("The error is: " + problem.lines().findFirst().orElse("").replaceFirst("\\.?$", ".")), sentence);
   }
 
   private static Change repair(String detail) {
     return new Change(Rule.NOT_COMPARED, DOCUMENT, INVALID, VALID, detail);
   }
 
-  private static Gap of(Origin file, Change change, String sentence) {
-    Location start = new Location(file.name(), 1);
+  private static Gap of(String file, Change change, String sentence) {
+    Location start = new Location(file, 1);
     return new Gap(change, new Lines(start, start), new Explanation(sentence, List.of(), Stability.STABLE));
   }
 }

@@ -36,33 +36,35 @@ record Gate(Set<Breaks> counts, Map<Rule, Severity> severities, Accepted accepte
     VersionStep step = versionRule ? VersionStep.of(before, after) : null;
     List<Finding> findings = new ArrayList<>();
     for (Change change : changes) {
-      Severity severity = severity(change);
+      Explanation explanation = explain.apply(change);
+      Severity severity = severity(change, explanation);
       boolean mayBreak = usualSeverity(change.rule()) != Severity.info;
       String reason = mayBreak || severity == Severity.error ? accepted.reason(change, severity == Severity.error) : null;
       if (reason == null && mayBreak && step != null && step.tellsOfABreak()) {
         reason = "Version " + after + " allows breaking changes.";
       }
       if (severity != Severity.none) {
-        findings.add(new Finding(change, reason == null ? severity : Severity.info, reason, lines.apply(change), consumers.apply(change),
-            explain.apply(change)));
+        findings.add(new Finding(change, reason == null ? severity : Severity.info, reason, lines.apply(change), consumers.apply(change), explanation));
       }
     }
     if (step != null && !step.tellsOf(findings)) {
       Change tooLow = new Change(Rule.VERSION_TOO_LOW, "info.version", before, after);
       findings.add(0, new Finding(tooLow, Severity.error, null, lines.apply(tooLow), null, explain.apply(tooLow)));
     }
-    findings.sort(Comparator.comparing((Finding finding) -> !finding.fails()).thenComparing(finding -> !finding.change().rule().isBreaking()));
+    findings.sort(Comparator.comparing((Finding finding) -> !finding.fails()).thenComparing(finding -> !finding.isBreaking()));
     return findings;
   }
 
   /** Whether the changes would pass if only these kinds of break counted. */
-  boolean passesWith(Set<Breaks> kinds, List<Change> changes, String before, String after) {
-    return new Gate(kinds, severities, accepted, versionRule).judge(changes, before, after, change -> null, change -> null, change -> null).stream()
+  boolean passesWith(Set<Breaks> kinds, List<Change> changes, String before, String after, Function<Change, Explanation> explain) {
+    return new Gate(kinds, severities, accepted, versionRule).judge(changes, before, after, change -> null, change -> null, explain).stream()
         .noneMatch(Finding::fails);
   }
 
-  private Severity severity(Change change) {
-    return severities.getOrDefault(change.rule(), Gap.isRepair(change) ? Severity.warning : usualSeverity(change.rule()));
+  private Severity severity(Change change, Explanation explanation) {
+    Severity usual = usualSeverity(change.rule());
+    boolean onlyWarns = usual == Severity.error && (explanation.isUnstable() || Gap.isRepair(change));
+    return severities.getOrDefault(change.rule(), onlyWarns ? Severity.warning : usual);
   }
 
   /** What was not compared could be any kind of break. A change that breaks only old servers is compatible unless that kind counts. */

@@ -2,6 +2,8 @@ package dev.agwp.spec.diff.gate;
 
 import dev.agwp.spec.diff.Policy;
 import dev.agwp.spec.diff.Policy.BreaksWhen;
+import dev.agwp.spec.diff.Stability;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Option;
@@ -23,11 +25,16 @@ final class ScopeOptions {
           + "Default: 12 months, and every removal fails.")
   private Integer deprecationDays;
 
+  @Option(names = "--stability-extensions", paramLabel = "NAME", split = ",",
+      description = "The extensions that mark an operation as draft, alpha or beta, whose breaks only warn; none to fail on every break. "
+          + "Default: the common ones, such as x-stability-level and x-beta.")
+  private List<String> stabilityExtensions = Stability.EXTENSIONS;
+
   LeftOut leftOut() {
     return LeftOut.of(leftOut);
   }
 
   Policy policy() {
-    return new Policy(extensions, deprecationDays);
+    return new Policy(extensions, deprecationDays, stabilityExtensions);
   }
 }

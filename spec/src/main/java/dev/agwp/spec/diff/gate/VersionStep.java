@@ -50,7 +50,7 @@ enum VersionStep {
 
   /** Whether it is as large as what was found asks for. Words ask for nothing. */
   boolean tellsOf(List<Finding> findings) {
-    boolean breaks = findings.stream().anyMatch(finding -> finding.fails() && !finding.change().rule().breaks().isEmpty());
+    boolean breaks = findings.stream().anyMatch(finding -> finding.fails() && finding.isBreaking());
     return breaks ? this == MAJOR : coversAdditions(findings);
   }
 

@@ -54,7 +54,7 @@ final class ContractDiffCommandTest {
   @Test
   void a_file_that_was_cut_off_is_refused_by_its_name_and_yaml_in_braces_is_read() throws IOException {
     String cut = Files.writeString(folder.resolve("cut.yaml"), "openapi: 3.1.0\npaths:\n").toString();
-    assertThat(run(cut, fenced).errors()).contains("cut.yaml", "paths has no value");
+    assertThat(run(fenced, cut).errors()).contains("cut.yaml", "paths has no value");
 
     String split = Files.writeString(folder.resolve("split.yaml"), "{openapi: 3.1.0, paths: {/x: {$ref: part.json}}}").toString();
     Files.writeString(folder.resolve("part.json"), "{\"get\": {");
@@ -178,10 +178,10 @@ final class ContractDiffCommandTest {
     Path twice = Files.writeString(folder.resolve("twice.yaml"), "openapi: 3.0.3\npaths: {}\npaths: {/a: {}}\n");
     Path behind = Files.writeString(folder.resolve("behind.yaml"), "openapi: 3.0.3\npaths: {/a: {$ref: other.yaml}}\n");
     Path copy = Files.copy(Path.of(fenced), folder.resolve("copy.yaml"));
-    assertRefused("*a is inside the value that it refers to", aliased.toString(), OLD);
-    assertRefused("Duplicate", twice.toString(), OLD);
+    assertRefused("*a is inside the value that it refers to", OLD, aliased.toString());
+    assertRefused("Duplicate", OLD, twice.toString());
     assertRefused("other.yaml: there is no such file", behind.toString(), OLD);
-    assertRefused("there is nothing to compare", Files.writeString(folder.resolve("empty.yaml"), "openapi: 3.1.0\n").toString(), OLD);
+    assertRefused("there is nothing to compare", OLD, Files.writeString(folder.resolve("empty.yaml"), "openapi: 3.1.0\n").toString());
     assertRefused(folder + ": cannot be read", folder.toString(), OLD);
     assertRefused("is one of the documents", OLD, copy.toString(), "--output", copy.toString());
     assertThat(Files.readString(copy)).isEqualTo(Files.readString(Path.of(fenced)));

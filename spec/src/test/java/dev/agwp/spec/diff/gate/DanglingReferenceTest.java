@@ -48,7 +48,7 @@ final class DanglingReferenceTest {
     files.write("new/api.yaml", OPENAPI.formatted(schema));
 
     assertError(files.compare(), "new/api.yaml:10: the reference " + problem);
-    assertError(Run.in(files.directory(), "new/api.yaml", "old/api.yaml"), "new/api.yaml:10: the reference " + problem);
+    assertThat(Run.in(files.directory(), "new/api.yaml", "old/api.yaml").errors()).contains("new/api.yaml:10: the reference " + problem);
   }
 
   @ParameterizedTest
@@ -76,14 +76,14 @@ final class DanglingReferenceTest {
   void names_the_line_of_dangling_paths() throws IOException {
     files.writeBoth("api.yaml", "openapi: 3.1.0\npaths:\n  $ref: 'parts/book.yaml#/No'");
 
-    assertError(files.compare(), "old/api.yaml:3: the reference parts/book.yaml#/No points to a target that does not exist");
+    assertError(files.compare(), "new/api.yaml:3: the reference parts/book.yaml#/No points to a target that does not exist");
   }
 
   @Test
   void names_the_line_of_a_yaml_anchor() throws IOException {
     files.writeBoth("api.yaml", "x-shared: &book\n  $ref: '#/No'\n" + OPENAPI.formatted("items: *book"));
 
-    assertError(files.compare(), "old/api.yaml:2: the reference #/No points to a target that does not exist");
+    assertError(files.compare(), "new/api.yaml:2: the reference #/No points to a target that does not exist");
   }
 
   @ParameterizedTest
@@ -110,7 +110,7 @@ final class DanglingReferenceTest {
     Git.lines(files.directory(), "add", ".");
     String tree = Git.lines(files.directory(), "write-tree").get(0);
 
-    assertError(Run.in(files.directory(), tree + ":old/api.yaml", "new/api.yaml"), tree + ":old/parts/book.yaml:2: the reference #/No points to a "
+    assertError(Run.in(files.directory(), "new/api.yaml", tree + ":old/api.yaml"), tree + ":old/parts/book.yaml:2: the reference #/No points to a "
         + "target that does not exist");
   }
 

@@ -22,12 +22,12 @@ final class InputSyntaxTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       old/api.yaml      | a: 1;;;b: c: d       | line 4 | mapping values are not allowed
-      old/part.yaml     | a:;  b: 1;;; c: 2    | line 5 | expected <block end>
-      old/part.yaml     | a: 1;b: "open;c: 2   | line 2 | quoted scalar
-      old/part.yaml     | a: 1;b: 2;a: 3       | line 3 | Duplicate
-      old/part.yaml     | a: 1;b: *missing     | line 2 | has no preceding anchor
-      old/part.yaml     | a: 1;b: x\\by         | line 2 | U+0008
-      old/part.yaml     | {"a": 1,;"b": 2;"c"} | line 3 | comma
+      new/part.yaml     | a:;  b: 1;;; c: 2    | line 5 | expected <block end>
+      new/part.yaml     | a: 1;b: "open;c: 2   | line 2 | quoted scalar
+      new/part.yaml     | a: 1;b: 2;a: 3       | line 3 | Duplicate
+      new/part.yaml     | a: 1;b: *missing     | line 2 | has no preceding anchor
+      new/part.yaml     | a: 1;b: x\\by         | line 2 | U+0008
+      new/part.yaml     | {"a": 1,;"b": 2;"c"} | line 3 | comma
       contract-diff.yml | format: json;a: b: c | line 2 | mapping values are not allowed
       """)
   void a_syntax_error_names_the_file_line_and_cause(String file, String lines, String line, String cause) throws IOException {

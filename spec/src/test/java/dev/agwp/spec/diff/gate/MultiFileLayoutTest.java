@@ -141,7 +141,7 @@ final class MultiFileLayoutTest {
   @CsvSource(delimiter = '|', textBlock = """
       {$ref: 'part.yaml#/Missing'}    | Book: {}                     | part.yaml#/Missing points to a target that does not exist
       {enum: {$ref: 'part.yaml#/No'}} | Book: {}                     | part.yaml#/No points to a target that does not exist
-      {$ref: part.yaml}               | items: {$ref: missing.yaml}  | part.yaml:1: the reference missing.yaml cannot be resolved: old/missing.yaml
+      {$ref: part.yaml}               | items: {$ref: missing.yaml}  | part.yaml:1: the reference missing.yaml cannot be resolved: new/missing.yaml
       {allOf: {$ref: part.yaml}}      | - allOf: {$ref: part.yaml}   | part.yaml is circular
       {properties: {$ref: part.yaml}} | ''                           | part.yaml, which is not a YAML object
       """)

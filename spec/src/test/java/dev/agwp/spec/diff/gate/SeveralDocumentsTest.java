@@ -79,6 +79,16 @@ final class SeveralDocumentsTest {
   }
 
   @Test
+  void untracked_document_is_rejected_until_it_is_staged_or_committed() throws IOException {
+    write("api/generated.yaml", API.formatted("Generated", 100));
+    assertInvalid(run("api/**"), "git does not track api/generated.yaml");
+    assertInvalid(run("api/generated.yaml"), "git add");
+
+    commit();
+    assertThat(Run.in(directory.resolve("api"), "--base=HEAD~", "--documents=generated.yaml").output()).contains("New document.");
+  }
+
+  @Test
   void patterns_are_relative_to_the_working_directory() throws IOException {
     write("api/orders.yaml", API.formatted("Orders", 50));
 
@@ -90,6 +100,7 @@ final class SeveralDocumentsTest {
   @Test
   void new_document_passes_only_if_it_is_valid() throws IOException {
     write("api/new.yaml", API.formatted("New", 100));
+    git("add", ".");
     assertThat(run("api/**").status()).isZero();
     assertThat(run("api/**").output()).contains("api/new.yaml: New document.");
 
@@ -120,6 +131,7 @@ final class SeveralDocumentsTest {
     assertThat(run("orders.yaml").output()).contains("orders.yaml: Moved from api/orders.yaml.", "request-limit-tightened");
     assertThat(statuses("api/*.yaml")).containsExactly("api/orders.yaml deleted");
     write("orders.yaml", API.formatted("Invoices", 100));
+    git("add", "orders.yaml");
     assertThat(statuses("**/orders.yaml")).containsExactly("api/orders.yaml deleted", "orders.yaml added");
   }
 
@@ -251,6 +263,7 @@ final class SeveralDocumentsTest {
     write("api/orders.yaml", API.formatted("Orders", 50));
     write("api/v1/users.yaml", API.formatted("Users", 50));
     write("api/new.yaml", API.formatted("New", 100));
+    git("add", "api/new.yaml");
   }
 
   private static void assertInvalid(Run run, String message) {

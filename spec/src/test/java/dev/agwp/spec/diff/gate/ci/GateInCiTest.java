@@ -41,6 +41,8 @@ final class GateInCiTest {
           get: {operationId: countOrders, responses: {'200': {description: Their number.}}}
       """;
   private static final String ORDER = "type: object\nproperties:\n  id: {type: string, maxLength: 30}\n";
+  private static final String SINGLE_FILE = SHOP.replace("$ref: 'parts/order.yaml'", "type: object");
+  private static final String SHARED = "Could not compare `api/parts/order.yaml`, which both documents share.";
   private static final String REASON = "justification: All who call it have agreed.";
 
   @TempDir
@@ -60,12 +62,12 @@ final class GateInCiTest {
   }
 
   private void keepAndTighten() throws IOException {
-    write("old.yaml", SHOP.replace("parts/", "old-"));
-    write("old-order.yaml", ORDER);
+    write("old.yaml", SHOP.replace("parts/", ""));
+    write("order.yaml", ORDER);
     tighten();
   }
 
-  /** A limit of what is sent is tightened, and one of what is answered: the one breaks old clients, the other old servers. */
+  /** Tightens a request limit, which breaks old clients, and a response limit, which is compatible. */
   private void tighten() throws IOException {
     write("api/openapi.yaml", SHOP.replace("maximum: 100", "maximum: 50"));
     write("api/parts/order.yaml", ORDER.replace("30", "20"));
@@ -163,8 +165,8 @@ final class GateInCiTest {
   void an_old_copy_beside_the_document_is_told_to_share_its_parts() throws IOException {
     write("api/base.yaml", SHOP);
 
-    assertThat(run("api/base.yaml", "api/openapi.yaml").errors()).hasLineCount(1).startsWith("api/parts/order.yaml is shared by both documents");
-    assertThat(run("api/openapi.yaml", "api/openapi.yaml").errors()).isEmpty();
+    assertThat(run("api/base.yaml", "api/openapi.yaml").output()).contains(SHARED);
+    assertThat(run("api/openapi.yaml", "api/openapi.yaml").output()).isEqualTo("No differences.\n");
   }
 
   @Test
@@ -203,7 +205,7 @@ final class GateInCiTest {
   @CsvSource({"2.0.0+5, >=2.0.0 <3.0.0, 0", "3.0.0+5, >=2.0.0 <3.0.0, 1", "1.10, >1.9, 0", "1.10, <1.9, 1"})
   void a_version_is_in_a_range_by_its_numbers_as_they_are_written(String version, String range, int status) throws IOException {
     keepAndTighten();
-    write("api/openapi.yaml", SHOP.replace("1.0.0", version));
+    write("api/openapi.yaml", SHOP.replace("1.0.0", version).replace("maximum: 100", "maximum: 50"));
     String entries = run("old.yaml", "api/openapi.yaml", "--format", "accepted").output();
     write("accepted.yaml", entries.replace('"' + version + '"', '"' + range + '"').replace("justification:", REASON));
 
@@ -213,15 +215,16 @@ final class GateInCiTest {
 
   @Test
   void a_field_that_is_called_version_is_a_number_like_any_other() throws IOException {
-    write("api/old.yaml", SHOP.replace("type: integer, maximum: 100", "default: {version: 1.50}"));
-    write("api/new.yaml", SHOP.replace("type: integer, maximum: 100", "default: {version: 1.5}"));
+    write("api/old.yaml", SINGLE_FILE.replace("type: integer, maximum: 100", "default: {version: 1.50}"));
+    write("api/new.yaml", SINGLE_FILE.replace("type: integer, maximum: 100", "default: {version: 1.5}"));
 
     assertThat(run("api/old.yaml", "api/new.yaml").output()).startsWith("No difference");
   }
 
   @Test
   void entries_are_read_as_they_were_written_and_not_written_over() throws IOException {
-    write("api/old.yaml", SHOP.replace("name: limit", "name: \"a\\u007F\\u0085\\u2028\\uFFFF\""));
+    write("api/openapi.yaml", SINGLE_FILE);
+    write("api/old.yaml", SINGLE_FILE.replace("name: limit", "name: \"a\\u007F\\u0085\\u2028\\uFFFF\""));
     String entries = run("api/old.yaml", "api/openapi.yaml", "--format", "accepted").output().replace("justification:", REASON);
     write("accepted.yaml", entries);
 
@@ -256,7 +259,7 @@ final class GateInCiTest {
     Finished finished = run(folder, "\uFEFF" + SHOP.replace("parts/", "api/parts/").replace("maximum: 100", "maximum: 200"), "-", "api/openapi.yaml");
 
     assertThat(finished.output()).contains("`limit` of `GET /orders` from `200` to `100`").doesNotContain("maxLength");
-    assertThat(finished.errors()).hasLineCount(1).startsWith("api/parts/order.yaml is shared by both documents");
+    assertThat(finished.output()).contains(SHARED);
     assertThat(run("-", "-").errors()).contains("only one of the documents");
     assertThat(run("https://agwp.example/openapi.yaml", "api/openapi.yaml").errors()).contains("pipe the document in");
   }
@@ -269,11 +272,11 @@ final class GateInCiTest {
     assertThat(run("old.yaml", newer, "--breaks", "old-clients").status()).isEqualTo(1);
     Finished none = run("old.yaml", newer, "--breaks", "old-servers,wire-only", "--severity", "response-limit-tightened=warning");
     assertThat(none.status()).isZero();
-    assertThat(none.output()).contains("2 breaking (2 allowed)", "warning [request-limit-tightened] breaks old clients",
-        "warning [response-limit-tightened] breaks old servers");
+    assertThat(none.output()).contains("1 breaking (1 allowed)", "warning [request-limit-tightened] breaks old clients",
+        "warning [response-limit-tightened] compatible");
     assertThat(run("old.yaml", newer, "--severity", "response-limit-tightened=none").output()).doesNotContain("maxLength");
     assertThat(run(newer, "old.yaml", "--severity", "request-limit-loosened=error").output())
-        .contains("error [request-limit-loosened] not allowed");
+        .contains("error [request-limit-loosened] breaks old servers");
     assertThat(run("old.yaml", newer, "--breaks", "clients").errors()).contains("clients is not one of old-clients, old-servers");
     assertThat(run("old.yaml", newer, "--severity", "limit=error").errors()).contains("limit is not a known rule");
   }
@@ -312,20 +315,20 @@ final class GateInCiTest {
 
   @Test
   void what_is_left_out_breaks_nobody_and_never_is_it_all() throws IOException {
-    String internal = SHOP.replace("operationId: countOrders", "x-internal: true, operationId: countOrders").replace("parts/", "api/parts/");
+    String internal = SINGLE_FILE.replace("operationId: countOrders", "x-internal: true, operationId: countOrders");
     write("old.yaml", internal);
     write("new.yaml", internal.replaceAll("  /internal/orders:\n.*\n", ""));
 
     assertThat(run("old.yaml", "new.yaml").output()).contains("operation-removed");
     assertThat(run("old.yaml", "new.yaml", "--leave-out", "/internal/*").output()).startsWith("No difference");
     assertThat(run("old.yaml", "new.yaml", "--leave-out", "x-internal,/other").output()).startsWith("No difference");
-    assertThat(run("old.yaml", "new.yaml", "--leave-out", "/*").errors()).contains("old.yaml: --leave-out excludes every operation");
+    assertThat(run("old.yaml", "new.yaml", "--leave-out", "/*").errors()).contains("new.yaml: --leave-out excludes every operation");
     assertThat(run("old.yaml", "new.yaml", "--leave-out", "internal").errors()).contains("takes paths such as");
   }
 
   @Test
   void a_header_that_is_called_as_what_is_left_out_does_not_hide_the_others() throws IOException {
-    String headers = SHOP.replace("Their number.", "Their number., headers: {x-internal: {}, ETag: {required: true}}");
+    String headers = SINGLE_FILE.replace("Their number.", "Their number., headers: {x-internal: {}, ETag: {required: true}}");
     write("api/old.yaml", headers);
     write("api/new.yaml", headers.replace(", ETag: {required: true}", ""));
 
@@ -340,7 +343,7 @@ final class GateInCiTest {
       "1.4.0-SNAPSHOT, 1.4.1-SNAPSHOT, break, 1", "1.4.0-rc.1, 1.4.0, break, 1", "1.4.0-rc.1, 1.4.0, addition, 0", "1.4.1-rc.1, 1.4.1, addition, 1",
       "1.4.1-rc.1, 2.0.0, break, 0", "0.4.0-rc.1, 0.4.0, break, 0", "2.0.0-rc.1, 1.9.0, break, 1"})
   void with_the_version_rule_the_version_tells_what_changed(String before, String after, String changed, int status) throws IOException {
-    String text = SHOP.replace("parts/", "api/parts/");
+    String text = SINGLE_FILE;
     write("old.yaml", text.replace("1.0.0", before));
     String newer = switch (changed) {
       case "words" -> text.replace("name: limit", "description: How many., name: limit");
