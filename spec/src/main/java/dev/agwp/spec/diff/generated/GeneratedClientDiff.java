@@ -11,13 +11,17 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Compares the Java clients that OpenAPI Generator writes for two documents with its default options. */
 public final class GeneratedClientDiff {
+  private static final List<String> METHOD_ORDER = List.of("get", "put", "post", "delete", "patch", "head", "options", "trace");
+  private static final String GROUPING = "Optional arguments are positional too, unless the operation or document has `x-group-parameters: true`.";
   private static final String INLINE_NAMES = "An inline schema is named after its title, or after the first place that has an equal schema.";
   private static final String READ_ONLY = "The constructor takes all read-only properties, in their order.";
 
@@ -75,7 +79,7 @@ public final class GeneratedClientDiff {
   private static Client client(Document document, Map<String, Operation> successors) {
     Models models = new Models(document);
     Map<String, Method> methods = new LinkedHashMap<>();
-    for (Operation operation : document.operations(document.twins()).values()) {
+    for (Operation operation : inGeneratorOrder(document)) {
       Operation now = successors.getOrDefault(Method.key(operation), operation);
       methods.put(Method.key(now), new Method(document, models, operation, JavaNames.type(Method.name(now)), now.name()));
       document.callbacks(operation).forEach((key, callback) ->
@@ -86,6 +90,13 @@ public final class GeneratedClientDiff {
           methods.put(key, new Method(document, models, webhook, JavaNames.type(Method.name(webhook)), "webhook " + key)));
     }
     return new Client(methods, models.complete());
+  }
+
+  private static List<Operation> inGeneratorOrder(Document document) {
+    Map<String, List<Operation>> byPath = new LinkedHashMap<>();
+    document.operations(document.twins()).values().forEach(each -> byPath.computeIfAbsent(each.path(), path -> new ArrayList<>()).add(each));
+    Comparator<Operation> byMethod = Comparator.comparing(each -> METHOD_ORDER.indexOf(each.method()));
+    return byPath.values().stream().flatMap(operations -> operations.stream().sorted(byMethod)).toList();
   }
 
   private static boolean isRename(Change change, Method method) {
@@ -114,11 +125,22 @@ public final class GeneratedClientDiff {
     }
   }
 
+  /** Names the arguments that differ, because reports shorten long signatures. */
   private String hint(Method old, Method now) {
-    if (!now.grouped && now.arguments.size() > old.arguments.size() && !now.arguments.get(now.arguments.size() - 1).required()) {
-      return "Optional arguments are positional too, unless the operation or document has `x-group-parameters: true`.";
+    Set<String> sentences = new LinkedHashSet<>();
+    List<Value> added = now.positionalArguments().stream().filter(argument -> old.argument(argument.key()).isEmpty()).toList();
+    if (!added.isEmpty() && now.arguments.size() > old.arguments.size()) {
+      sentences.add(added.stream().map(argument -> "`" + argument.name() + "`")
+          .collect(Collectors.joining(", ", added.size() == 1 ? "The new argument is " : "The new arguments are ", ".")));
+      sentences.add(added.stream().allMatch(Value::required) ? "" : GROUPING);
     }
-    return hint(old.result.type(), now.result.type());
+    old.arguments.forEach(was -> now.argument(was.key()).filter(is -> !hasSameType(was, is)).ifPresent(is -> {
+      sentences.add("The argument `" + is.name() + "` changes from `" + was.type().name() + "` to `" + is.type().name() + "`.");
+      sentences.add(hint(was.type(), is.type()));
+    }));
+    sentences.add(hint(old.result.type(), now.result.type()));
+    sentences.remove("");
+    return String.join(" ", sentences);
   }
 
   private String hint(JavaType old, JavaType now) {
@@ -128,7 +150,7 @@ public final class GeneratedClientDiff {
 
   private boolean acceptsSameArguments(Method old, Method now) {
     if (old.grouped && !old.arguments.stream().filter(setter -> !setter.required()).allMatch(setter -> isReported(setter)
-        || now.arguments.stream().anyMatch(same -> setter.key().equals(same.key()) && hasSameType(setter, same)))) {
+        || now.argument(setter.key()).filter(same -> hasSameType(setter, same)).isPresent())) {
       return false;
     }
     List<Value> was = old.positionalArguments();
@@ -139,7 +161,7 @@ public final class GeneratedClientDiff {
   /** The positional arguments, without the additions, removals and moves that other rules report. */
   private List<Value> unreported(Method method, Method other) {
     List<Value> arguments = new ArrayList<>(method.positionalArguments());
-    arguments.removeIf(argument -> isReported(argument) && other.arguments.stream().noneMatch(each -> each.key().equals(argument.key())));
+    arguments.removeIf(argument -> isReported(argument) && other.argument(argument.key()).isEmpty());
     if (reported.coversOrder(method.place)) {
       arguments.sort(Comparator.comparing(Value::key));
     }
@@ -177,9 +199,9 @@ public final class GeneratedClientDiff {
       if (member.value().isEmpty() && !member.place().equals(old.place) || !lost) {
         changed.add(member.place());
       }
-      if (member.isConstructor() && old.readOnlyProperties().stream().anyMatch(each -> !now.properties.containsKey(each.name()))
-          || !member.type().source().equals(member.origin()) && !member.type().source().equals(member.place())
-              && reported.covers(member.type().source())) {
+      boolean lostArgument = member.isConstructor() && old.readOnlyProperties().stream().anyMatch(each -> !now.properties.containsKey(each.name()));
+      String source = member.type().source();
+      if (lostArgument || !source.equals(member.origin()) && reported.covers(source)) {
         return;
       }
       Change change = same == null ? new Change(Rule.GENERATED_MEMBER_REMOVED, member.place(), name, "", member.isConstructor() ? READ_ONLY : "")

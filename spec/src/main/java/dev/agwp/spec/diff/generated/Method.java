@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -90,13 +91,14 @@ final class Method {
       String mediaType = content.getKey().toLowerCase(Locale.ROOT);
       String where = sharedPlace(written, place + " request") + " " + mediaType;
       JsonNode schema = models.follow(content.getValue()).path("schema");
-      if (first && (mediaType.startsWith("multipart") || mediaType.startsWith("application/x-www-form-urlencoded"))) {
+      List<Value> target = first ? values : otherBodies;
+      if (mediaType.startsWith("multipart") || mediaType.startsWith("application/x-www-form-urlencoded")) {
         Set<String> required = new HashSet<>();
-        models.fields(schema, className + "Request", where, required).forEach((label, field) -> values.add(new Value("form " + label, -1, label,
+        models.fields(schema, className + "Request", where, required).forEach((label, field) -> target.add(new Value("form " + label, -1, label,
             required.contains(label), models.type(field.schema(), field.className(), field.place()), field.place())));
       } else if (!schema.isMissingNode()) {
         JavaType type = models.type(schema, className + "Request", where);
-        (first ? values : otherBodies).add(new Value("body", -1, "body", Document.isRequired(body), type, where));
+        target.add(new Value("body", -1, "body", Document.isRequired(body), type, where));
       }
       first = false;
     }
@@ -128,6 +130,10 @@ final class Method {
   private static String sharedPlace(JsonNode written, String own) {
     String reference = written.path("$ref").asText();
     return reference.startsWith("#/components/") ? Document.nameOf(reference) : own;
+  }
+
+  Optional<Value> argument(String argumentKey) {
+    return arguments.stream().filter(argument -> argument.key().equals(argumentKey)).findFirst();
   }
 
   List<Value> positionalArguments() {

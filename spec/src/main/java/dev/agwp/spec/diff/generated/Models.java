@@ -6,10 +6,8 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.agwp.spec.diff.document.Document;
 import dev.agwp.spec.diff.generated.Model.Constants;
 import dev.agwp.spec.diff.generated.Model.Property;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -42,7 +40,8 @@ final class Models {
   private final Map<JsonNode, JavaType> named = new IdentityHashMap<>();
   private final Map<JsonNode, JavaType> inline = new HashMap<>();
   private final Set<JsonNode> forms = Collections.newSetFromMap(new IdentityHashMap<>());
-  private final Deque<Runnable> pending = new ArrayDeque<>();
+  /** The schemas of named models whose members are not known yet. */
+  private final Map<Model, JsonNode> pending = new LinkedHashMap<>();
 
   Models(Document document) {
     this.document = document;
@@ -57,13 +56,19 @@ final class Models {
   Map<String, Model> complete() {
     document.schemas().forEach((name, schema) -> {
       if (!forms.contains(follow(schema))) {
-        namedType(follow(schema), name);
+        fillPending(models.get(namedType(follow(schema), name).name()));
       }
     });
     while (!pending.isEmpty()) {
-      pending.remove().run();
+      fillPending(pending.keySet().iterator().next());
     }
     return models;
+  }
+
+  private void fillPending(Model model) {
+    if (pending.containsKey(model)) {
+      fill(model, pending.remove(model));
+    }
   }
 
   /** Unlike {@link Document#follow}, this tolerates a broken reference, which may be in a part that no rule compares. */
@@ -102,7 +107,7 @@ final class Models {
     String name = componentNames.getOrDefault(schema, referenceName);
     if (isClass(schema, 0) || !constants(schema).values().isEmpty()) {
       Model model = add(JavaNames.type(name), name, componentNames.containsKey(schema));
-      pending.add(() -> fill(model, schema));
+      pending.put(model, schema);
       type = new JavaType(model.name, model.name, name);
     } else {
       // An alias, such as an array, can contain itself.
@@ -208,7 +213,7 @@ final class Models {
 
   /** The generator merges alternatives that are all enums or constants. */
   private Constants constants(JsonNode schema) {
-    if (!schema.has("enum") && !schema.has("const") && alternatives(schema).isEmpty()) {
+    if (!schema.has("enum") && !schema.has("const") && alternatives(schema).size() < 2) {
       return Constants.NONE;
     }
     String type = typeKeyword(schema);
@@ -250,7 +255,7 @@ final class Models {
     JsonNode schema = unwrapped(declaration.schema());
     boolean isArray = typeKeyword(schema).equals("array");
     boolean isMap = schema.path("additionalProperties").isObject() && !schema.has("properties");
-    Constants constants = constants(isArray ? schema.path("items") : isMap ? schema.get("additionalProperties") : schema);
+    Constants constants = constants(isArray || isMap ? unwrapped(schema.path(isArray ? "items" : "additionalProperties")) : schema);
     JavaType type;
     if (constants.values().isEmpty()) {
       type = type(schema, declaration.className(), declaration.place());
