@@ -3,6 +3,7 @@ package dev.agwp.spec.diff;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.SchemaDiff.Direction;
+import dev.agwp.spec.diff.document.Document;
 import dev.agwp.spec.diff.document.SchemaForm;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,19 +23,23 @@ final class ConditionDiff {
   /** What fits them does not fit the whole: whatever changes in them tightens the one or the other. */
   private static final List<String> NEGATIONS = List.of("not", "if");
   private static final List<String> WHOLE = List.of("contentEncoding", "contentMediaType", "$dynamicRef", "dependencies");
-  /** Keywords that can affect a message, but have no comparison. */
-  private static final List<String> UNSUPPORTED = List.of("xml", "additionalItems", "$recursiveRef");
+  private static final String RECURSIVE_REFERENCE = "$recursiveRef";
 
+  private final Document before;
+  private final Document after;
   private final Changes changes;
   private final SchemaDiff schemas;
 
-  ConditionDiff(Changes changes, SchemaDiff schemas) {
+  ConditionDiff(Document before, Document after, Changes changes, SchemaDiff schemas) {
+    this.before = before;
+    this.after = after;
     this.changes = changes;
     this.schemas = schemas;
   }
 
   void compare(String place, ObjectNode old, ObjectNode now, Direction direction) {
-    PARTS.forEach(keyword -> part(place + " " + keyword, old.path(keyword), now.path(keyword), direction));
+    PARTS.stream().filter(keyword -> restricts(before, old, keyword) || restricts(after, now, keyword))
+        .forEach(keyword -> part(place + " " + keyword, old.path(keyword), now.path(keyword), direction));
     for (String keyword : LISTS) {
       Set<String> names = new LinkedHashSet<>(names(old.path(keyword)));
       names.addAll(names(now.path(keyword)));
@@ -51,8 +56,15 @@ final class ConditionDiff {
       }
     }
     WHOLE.forEach(keyword -> changes.changed(Rule.VARIANTS_CHANGED, place + " " + keyword, old.path(keyword), now.path(keyword)));
-    UNSUPPORTED.forEach(keyword -> changes.changed(Rule.NOT_COMPARED, place + " " + keyword, old.path(keyword), now.path(keyword)));
+    changes.changed(Rule.NOT_COMPARED, place + " " + RECURSIVE_REFERENCE, old.path(RECURSIVE_REFERENCE), now.path(RECURSIVE_REFERENCE));
     dependencies(place + " dependentRequired", old.path("dependentRequired"), now.path("dependentRequired"), direction);
+  }
+
+  /** Whether a keyword can reject a value. Even an empty {@code contains} requires an item, and every property name is a string. */
+  private static boolean restricts(Document document, ObjectNode schema, String keyword) {
+    return schema.has(keyword) && (keyword.equals("contains") || document.schema(schema.get(keyword)).propertyStream().anyMatch(
+        member -> !SchemaForm.isWords(member.getKey())
+            && !(keyword.equals("propertyNames") && member.getKey().equals("type") && member.getValue().asText().equals("string"))));
   }
 
   private void part(String place, JsonNode old, JsonNode now, Direction direction) {

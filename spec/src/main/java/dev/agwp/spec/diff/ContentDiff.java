@@ -44,12 +44,12 @@ final class ContentDiff {
       if (!same.getKey().equals(type)) {
         changes.add(Rule.MEDIA_TYPE_REWRITTEN, place, type, same.getKey());
       }
-      bodies(place + " " + same.getKey(), body, same.getValue(), direction);
+      bodies(place, same.getKey(), body, same.getValue(), direction);
       encodings(place + " " + same.getKey(), body, same.getValue(), direction);
     }, () -> removed(place, type, body, is, direction)));
     added.forEach((type, body) -> {
       changes.added(request ? Rule.REQUEST_MEDIA_TYPE_ADDED : Rule.RESPONSE_MEDIA_TYPE_ADDED, place, type);
-      range(type, was).ifPresent(range -> bodies(place + " " + type, range.getValue(), body, direction));
+      range(type, was).ifPresent(range -> bodies(place, type, range.getValue(), body, direction));
     });
     String oldFirst = was.keySet().stream().findFirst().orElse("");
     String newFirst = is.keySet().stream().findFirst().orElse("");
@@ -69,7 +69,7 @@ final class ContentDiff {
     changes.add(Rule.MEDIA_TYPE_COVERED, place, type, other.get().getKey());
     // The body of a response is compared with that of its range when its media type is added.
     if (request) {
-      bodies(place + " " + other.get().getKey(), body, other.get().getValue(), direction);
+      bodies(place, other.get().getKey(), body, other.get().getValue(), direction);
     }
   }
 
@@ -100,14 +100,15 @@ final class ContentDiff {
     return types;
   }
 
-  private void bodies(String place, JsonNode old, JsonNode now, Direction direction) {
+  private void bodies(String owner, String mediaType, JsonNode old, JsonNode now, Direction direction) {
+    String place = owner + " " + mediaType;
     if (old.has(ITEM_SCHEMA) || now.has(ITEM_SCHEMA)) {
       Sequence was = Sequence.of(before, old);
       Sequence is = Sequence.of(after, now);
       schemas.compare(place, was.whole(), is.whole(), direction);
       schemas.compare(place + " " + ITEM_SCHEMA, was.item(), is.item(), direction);
     } else {
-      schemas.compare(place, old.path(SCHEMA), now.path(SCHEMA), direction);
+      schemas.body(place, mediaType, old.path(SCHEMA), now.path(SCHEMA), direction);
     }
   }
 

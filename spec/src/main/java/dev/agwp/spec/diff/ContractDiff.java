@@ -2,7 +2,6 @@ package dev.agwp.spec.diff;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.spec.Contract;
-import dev.agwp.spec.diff.SchemaDiff.Direction;
 import dev.agwp.spec.diff.ServerDiff.Match;
 import dev.agwp.spec.diff.document.Alike;
 import dev.agwp.spec.diff.document.Document;
@@ -202,7 +201,10 @@ public final class ContractDiff {
 
   /** A document without calls is a collection for others, which send and read its schemas; else they only are generated types. */
   private void schemasThatNothingUses() {
-    boolean collection = before.isCollection() && after.isCollection();
+    if (before.isCollection() && after.isCollection()) {
+      new CollectionDiff(before, after, changes, schemas, messages, parameters).compare();
+      return;
+    }
     Set<String> used = before.schemasInUse();
     used.addAll(after.schemasInUse());
     before.schemas().forEach((name, old) -> {
@@ -210,10 +212,7 @@ public final class ContractDiff {
       if (now == null || used.contains(name)) {
         return;
       }
-      if (collection) {
-        schemas.compare(name, Document.toSchema(name), Document.toSchema(name), Direction.REQUEST);
-        schemas.compare(name, Document.toSchema(name), Document.toSchema(name), Direction.RESPONSE);
-      } else if (!SchemaForm.areEquivalent(before.withoutLayout(old), after.withoutLayout(now))) {
+      if (!SchemaForm.areEquivalent(before.withoutLayout(old), after.withoutLayout(now))) {
         changes.add(Rule.UNUSED_SCHEMA_CHANGED, name, name, name);
       }
     });

@@ -83,7 +83,7 @@ final class DiscriminatorDiff {
   }
 
   /** The values that select a variant, through the union's discriminator or an inherited one; empty if they are unknown. */
-  private static Set<String> values(Document document, JsonNode union, JsonNode variant) {
+  static Set<String> values(Document document, JsonNode union, JsonNode variant) {
     Reference reference = document.reference(variant);
     if (reference == null) {
       return Set.of();

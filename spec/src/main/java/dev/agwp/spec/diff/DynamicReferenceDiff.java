@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -40,8 +39,8 @@ final class DynamicReferenceDiff {
       declared.add(List.of(direction, name));
       // A recursive schema is its own target, and is being compared already.
       if (!before.isOwn(name, old) || !after.isOwn(name, now)) {
-        targets(place, name, Optional.ofNullable(was.get(name)).or(() -> before.onlyTarget(name)),
-            Optional.ofNullable(is.get(name)).or(() -> after.onlyTarget(name)), direction);
+        targets(place, name, was.containsKey(name) ? List.of(was.get(name)) : before.candidates(name),
+            is.containsKey(name) ? List.of(is.get(name)) : after.candidates(name), direction);
       }
     }
   }
@@ -50,16 +49,18 @@ final class DynamicReferenceDiff {
   void reference(String place, JsonNode old, JsonNode now, Direction direction) {
     String name = old.path(DynamicAnchors.REFERENCE).textValue();
     if (name != null && name.equals(now.path(DynamicAnchors.REFERENCE).textValue()) && !declared.contains(List.of(direction, name))) {
-      targets(place, name, before.onlyTarget(name), after.onlyTarget(name), direction);
+      targets(place, name, before.candidates(name), after.candidates(name), direction);
     }
   }
 
-  private void targets(String place, String name, Optional<JsonNode> old, Optional<JsonNode> now, Direction direction) {
+  private void targets(String place, String name, List<JsonNode> old, List<JsonNode> now, Direction direction) {
     String where = place + " " + DynamicAnchors.REFERENCE;
-    if (old.isEmpty() || now.isEmpty()) {
-      changes.add(Rule.NOT_COMPARED, where, name, name, "The target `" + name + "` is missing, ambiguous or in another document.");
-    } else if (compared.add(List.of(direction, old.get(), now.get()))) {
-      schemas.compare(where, DynamicAnchors.withoutAnchor(old.get()), DynamicAnchors.withoutAnchor(now.get()), direction);
+    if (old.size() != now.size()) {
+      changes.add(Rule.NOT_COMPARED, where, name, name, "The number of schemas that `" + name + "` can select changed.");
+    } else if (compared.add(List.of(direction, old, now))) {
+      for (int i = 0; i < old.size(); i++) {
+        schemas.compare(where, DynamicAnchors.withoutAnchor(old.get(i)), DynamicAnchors.withoutAnchor(now.get(i)), direction);
+      }
     }
   }
 }

@@ -37,6 +37,12 @@ final class PropertyDiff {
       JsonNode same = now.path("properties").path(name);
       boolean was = isSent(before, property.getValue(), request);
       boolean is = isSent(after, same, request);
+      // In OpenAPI 3.0, readOnly and writeOnly beside a reference count only when they change.
+      if (was && is && !property.getValue().equals(same) && property.getValue().has("$ref") && same.has("$ref")
+          && isMarkedUnsent(before, property.getValue(), request) != isMarkedUnsent(after, same, request)) {
+        is = !isMarkedUnsent(after, same, request);
+        was = !is;
+      }
       if (was && same.isMissingNode()) {
         Rule rule = lifetimes.removal(request ? Rule.REQUEST_PROPERTY_REMOVED : Rule.RESPONSE_PROPERTY_REMOVED, property.getValue());
         changes.removed(rule, where, kind(before, property.getValue()));
@@ -127,6 +133,10 @@ final class PropertyDiff {
     String other = request ? "readOnly" : "writeOnly";
     return !property.path(other).asBoolean() && !(property.has("$ref") || property.has("allOf"))
         || !document.schema(property).path(other).asBoolean();
+  }
+
+  private static boolean isMarkedUnsent(Document document, JsonNode property, boolean request) {
+    return document.intendedSchema(property).has(request ? "readOnly" : "writeOnly");
   }
 
   private static Set<String> names(JsonNode list) {

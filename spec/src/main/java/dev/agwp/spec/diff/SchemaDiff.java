@@ -7,18 +7,24 @@ import dev.agwp.spec.diff.document.Alike;
 import dev.agwp.spec.diff.document.Document;
 import dev.agwp.spec.diff.document.JsonValues;
 import dev.agwp.spec.diff.document.Reference;
+import dev.agwp.spec.diff.document.SchemaForm;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Compares schemas. What is sent may be loosened, what is answered may not, so each is compared in the direction it is used in. */
 final class SchemaDiff {
   enum Direction { REQUEST, RESPONSE }
 
+  /** How the values are written. A trial is a comparison of bodies whose findings are discarded. */
+  private enum Mode { BODY, XML, TEXT, TRIAL }
+
   private static final List<String> DEFAULTS = List.of("default", "x-server-default");
+  private static final Pattern XML = Pattern.compile("[^;]*[/+]xml(;.*)?");
 
   private final Document before;
   private final Document after;
@@ -32,38 +38,59 @@ final class SchemaDiff {
   private final PropertyDiff properties;
   private final SdkExtensionDiff sdkExtensions;
   private final DynamicReferenceDiff dynamicReferences;
+  private final SplitObjectDiff splitObjects;
+  private final XmlDiff xml;
   private final SchemaDiff inText;
+  private final SchemaDiff inXml;
   private final Alike alike;
   private final Set<List<Object>> compared = new HashSet<>();
   private final Map<List<Object>, Boolean> compatible = new HashMap<>();
-  private final boolean trial;
+  private final Mode mode;
 
   SchemaDiff(Document before, Document after, Changes changes, Policy policy, Alike alike) {
-    this(before, after, changes, policy, alike, false, false);
+    this(before, after, changes, policy, alike, Mode.BODY);
   }
 
-  private SchemaDiff(Document before, Document after, Changes changes, Policy policy, Alike alike, boolean trial, boolean isText) {
+  private SchemaDiff(Document before, Document after, Changes changes, Policy policy, Alike alike, Mode mode) {
     Lifetimes lifetimes = new Lifetimes(changes, policy.deprecationDays());
-    this.trial = trial;
+    this.mode = mode;
     this.before = before;
     this.after = after;
     this.changes = changes;
     this.alike = alike;
-    types = new TypeDiff(changes, isText);
+    types = new TypeDiff(changes, mode == Mode.TEXT);
     values = new ValueDiff(changes, lifetimes);
     limits = new LimitDiff(changes);
     variants = new VariantDiff(before, after, changes, lifetimes, this);
     overlaps = new OverlapDiff(before, after, changes);
-    conditions = new ConditionDiff(changes, this);
+    conditions = new ConditionDiff(before, after, changes, this);
     properties = new PropertyDiff(before, after, changes, lifetimes, this);
     sdkExtensions = new SdkExtensionDiff(changes, policy);
     dynamicReferences = new DynamicReferenceDiff(before, after, changes, this);
-    inText = isText || trial ? this : new SchemaDiff(before, after, changes, policy, alike, false, true);
+    splitObjects = new SplitObjectDiff(before, after, changes, this);
+    xml = new XmlDiff(before, after, changes);
+    inText = mode == Mode.BODY ? new SchemaDiff(before, after, changes, policy, alike, Mode.TEXT) : this;
+    inXml = mode == Mode.BODY ? new SchemaDiff(before, after, changes, policy, alike, Mode.XML) : this;
   }
 
   /** The comparison for values in a URL or header. */
   SchemaDiff inText() {
     return inText;
+  }
+
+  /** The comparison for values that may also be written as XML. */
+  SchemaDiff inAnyMediaType() {
+    return inXml;
+  }
+
+  /** Compares the schemas of a whole body. The {@code xml} keyword counts only if the media type is XML or a range that includes it. */
+  void body(String place, String mediaType, JsonNode old, JsonNode now, Direction direction) {
+    if (!XML.matcher(mediaType).matches()) {
+      (HttpNames.covers(mediaType, "application/xml") ? inXml : this).compare(place, old, now, direction);
+    } else if (!alike.are(old, now)) {
+      xml.root(place, old, now);
+      inXml.structure(place, old, now, direction, false);
+    }
   }
 
   /** @param place the place of an inline schema; a named one is reported under its name */
@@ -76,7 +103,15 @@ final class SchemaDiff {
     if (alike.are(old, now)) {
       return;
     }
-    boolean unusedDefault = required && direction == Direction.REQUEST && DEFAULTS.stream().anyMatch(before.schema(old)::has);
+    if (mode == Mode.XML) {
+      xml.nested(place, old, now);
+    }
+    structure(place, old, now, direction, required);
+  }
+
+  private void structure(String place, JsonNode old, JsonNode now, Direction direction, boolean required) {
+    boolean unusedDefault = required && direction == Direction.REQUEST && DEFAULTS.stream().anyMatch(before.intendedSchema(old)::has);
+    ignoredKeywords(place, old, now, direction, unusedDefault);
     Reference was = before.reference(old);
     Reference is = after.reference(now);
     if (was != null && is != null) {
@@ -97,6 +132,32 @@ final class SchemaDiff {
     boolean refers = old.findValue("$ref") != null || now.findValue("$ref") != null;
     if (!refers || compared.add(List.of(direction, old, now, unusedDefault))) {
       contents(place, old, now, direction, unusedDefault);
+      extendedBases(old, now, direction);
+    }
+  }
+
+  /** An inline schema that extends a base is no subtype that a discriminator could select, so it stands for the subtypes of the base. */
+  private void extendedBases(JsonNode old, JsonNode now, Direction direction) {
+    for (Reference was : before.subtypes().basesOf(old)) {
+      after.subtypes().basesOf(now).stream().filter(is -> is.name().equals(was.name()) || !after.schemas().containsKey(was.name()))
+          .forEach(is -> variants.subtypes(is.name(), was, is, direction));
+    }
+  }
+
+  /** OpenAPI 3.0 ignores keywords beside a reference, but a change to them shows that the author changed the API. */
+  private void ignoredKeywords(String place, JsonNode old, JsonNode now, Direction direction, boolean unusedDefault) {
+    ObjectNode was = before.ignoredKeywords(old);
+    ObjectNode is = after.ignoredKeywords(now);
+    if (was.equals(is) || !compared.add(List.of(place, direction, old, now))) {
+      return;
+    }
+    Set<String> keywords = new HashSet<>(Set.of("type"));
+    List.of(was, is).forEach(ignored -> ignored.fieldNames().forEachRemaining(keywords::add));
+    ObjectNode oldIntent = before.intendedSchema(old).deepCopy().retain(keywords);
+    ObjectNode newIntent = after.intendedSchema(now).deepCopy().retain(keywords);
+    // The comparison of the targets reports a change of their own type.
+    if (was.has("type") || is.has("type") || oldIntent.path("type").equals(newIntent.path("type"))) {
+      inside(place, oldIntent, newIntent, direction, unusedDefault);
     }
   }
 
@@ -105,9 +166,9 @@ final class SchemaDiff {
    * result is true, which ends recursion; the caller then compares the schemas, so their breaks still fail the trial.
    */
   boolean isCompatible(JsonNode old, JsonNode now, Direction direction) {
-    return trial || compatible.computeIfAbsent(List.of(direction, old, now), none -> {
+    return mode == Mode.TRIAL || compatible.computeIfAbsent(List.of(direction, old, now), none -> {
       Changes found = new Changes();
-      new SchemaDiff(before, after, found, Policy.DEFAULT, alike, true, false).compare("", old, now, direction);
+      new SchemaDiff(before, after, found, Policy.DEFAULT, alike, Mode.TRIAL).compare("", old, now, direction);
       return found.list().stream().noneMatch(change -> change.rule().breaks().contains(Breaks.OLD_CLIENTS));
     });
   }
@@ -132,6 +193,10 @@ final class SchemaDiff {
       was.remove("nullable");
       is.remove("nullable");
     }
+    DEFAULTS.stream().filter(keyword -> isOnlyQuoted(keyword, before.schema(old), after.schema(now))).forEach(keyword -> {
+      was.remove(keyword);
+      is.remove(keyword);
+    });
     inside(place, was, is, direction, unusedDefault);
   }
 
@@ -142,7 +207,7 @@ final class SchemaDiff {
     dynamicReferences.reference(place, was, is, direction);
     overlaps.compare(place, old, was, now, is, direction);
     // A single value is compared as one of the variants.
-    if (was.path("enum").size() > 1 || is.path("enum").size() > 1) {
+    if (was.path("enum").size() > 1 || is.path("enum").size() > 1 || was.has(SchemaForm.KNOWN) || is.has(SchemaForm.KNOWN)) {
       was = ConstantVariants.asEnum(before, was);
       is = ConstantVariants.asEnum(after, is);
     }
@@ -150,7 +215,7 @@ final class SchemaDiff {
       was = was.deepCopy().put("nullable", true);
       is = is.deepCopy().put("nullable", true);
     }
-    if (variants.areAll(place, old, was, now, is, direction)) {
+    if (splitObjects.compare(place, was, is, direction) || variants.areAll(place, old, was, now, is, direction)) {
       types.nulls(place, was, is, direction);
       changes.words(place, was, is);
     } else {
@@ -220,11 +285,18 @@ final class SchemaDiff {
     return additional.isMissingNode() ? "" : "additionalProperties: " + (additional.isObject() ? "true" : additional.asText());
   }
 
+  /** Whether a default gained or lost its quotes. The schema's single type then determines the value. */
+  private static boolean isOnlyQuoted(String keyword, JsonNode old, JsonNode now) {
+    return old.path("type").equals(now.path("type")) && Set.of("string", "integer", "number", "boolean").contains(old.path("type").asText())
+        && old.hasNonNull(keyword) && now.hasNonNull(keyword) && old.get(keyword).isTextual() != now.get(keyword).isTextual()
+        && Change.text(old.get(keyword)).equals(Change.text(now.get(keyword)));
+  }
+
   /** @param required whether existing clients always send the value */
   void defaults(String place, String keyword, JsonNode oldOwner, JsonNode newOwner, boolean required) {
     JsonNode old = oldOwner.path(keyword);
     JsonNode now = newOwner.path(keyword);
-    if (!JsonValues.areEqual(old, now)) {
+    if (!JsonValues.areEqual(old, now) && !isOnlyQuoted(keyword, oldOwner, newOwner)) {
       Rule rule = old.isMissingNode() ? Rule.DEFAULT_ADDED
           : required ? Rule.DEFAULT_UNUSED : now.isMissingNode() ? Rule.DEFAULT_REMOVED : Rule.DEFAULT_CHANGED;
       changes.add(rule, place, Change.text(old), Change.text(now));

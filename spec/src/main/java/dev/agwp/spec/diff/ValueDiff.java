@@ -1,6 +1,7 @@
 package dev.agwp.spec.diff;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.diff.SchemaDiff.Direction;
@@ -12,7 +13,6 @@ import java.util.stream.Stream;
 /** Compares the values that two schemas allow, or know of. */
 final class ValueDiff {
   private static final String OPEN_SET = "x-extensible-enum";
-  private static final String DEPRECATED_VALUES = "x-deprecated-enum-values";
 
   private final Changes changes;
   private final Lifetimes lifetimes;
@@ -38,16 +38,27 @@ final class ValueDiff {
       listedNull(place, old, now, direction);
     }
     openValues(place, old, now, request);
-    if (old.has(DEPRECATED_VALUES) || now.has(DEPRECATED_VALUES)) {
-      Stream.of("enum", OPEN_SET).flatMap(keyword -> now.path(keyword).valueStream())
-          .forEach(value -> lifetimes.compareValue(place, value, lifetime(old, value), lifetime(now, value)));
+    if (old.has(SchemaForm.DEPRECATED_VALUES) || now.has(SchemaForm.DEPRECATED_VALUES)) {
+      listed(now).forEach(value -> lifetimes.compareValue(place, value, lifetime(old, value), lifetime(now, value)));
     }
-    if (!old.has("enum") && !now.has("enum")) {
+    if (request && !old.has("enum") && !now.has("enum")) {
       // Any text fits, known or not.
-      sets(place, old, old.path(SchemaForm.KNOWN), now.path(SchemaForm.KNOWN),
-          request ? Rule.REQUEST_ENUM_VALUE_ADDED : Rule.RESPONSE_KNOWN_VALUE_ADDED,
-          request ? Rule.VARIANTS_HARMLESS : Rule.RESPONSE_ENUM_VALUE_REMOVED);
+      sets(place, old, old.path(SchemaForm.KNOWN), now.path(SchemaForm.KNOWN), Rule.REQUEST_ENUM_VALUE_ADDED, Rule.VARIANTS_HARMLESS);
     }
+  }
+
+  /** Clients compare a response with the known values of an open set, whether an extension or an anyOf lists them. */
+  private void knownValues(String place, ObjectNode old, ObjectNode now) {
+    if (Stream.of(old, now).anyMatch(schema -> schema.has(OPEN_SET) || schema.has(SchemaForm.KNOWN))) {
+      // An anyOf that becomes its plain type only loses documentation.
+      boolean undocumented = !old.has(OPEN_SET) && listed(now).isEmpty();
+      sets(place, old, listed(old), listed(now), Rule.RESPONSE_KNOWN_VALUE_ADDED,
+          undocumented ? Rule.RESPONSE_ENUM_VALUE_REMOVED : Rule.RESPONSE_KNOWN_VALUE_REMOVED);
+    }
+  }
+
+  private static ArrayNode listed(ObjectNode schema) {
+    return schema.arrayNode().addAll(Stream.of("enum", OPEN_SET, SchemaForm.KNOWN).flatMap(keyword -> schema.path(keyword).valueStream()).toList());
   }
 
   private void listedNull(String place, ObjectNode old, ObjectNode now, Direction direction) {
@@ -76,13 +87,13 @@ final class ValueDiff {
       sets(place, old, old.path(old.has(OPEN_SET) ? OPEN_SET : "enum"), now.get(OPEN_SET), Rule.REQUEST_ENUM_VALUE_ADDED,
           Rule.REQUEST_ENUM_VALUE_REMOVED);
     } else if (!request) {
-      sets(place, old, old.path(OPEN_SET), now.path(OPEN_SET), Rule.RESPONSE_KNOWN_VALUE_ADDED, Rule.RESPONSE_KNOWN_VALUE_REMOVED);
+      knownValues(place, old, now);
     }
   }
 
   /** An enum has no room for annotations, so an extension lists its deprecated values with their dates. A constant carries its own. */
   private static JsonNode lifetime(ObjectNode schema, JsonNode value) {
-    JsonNode dates = schema.path(DEPRECATED_VALUES).path(value.asText());
+    JsonNode dates = schema.path(SchemaForm.DEPRECATED_VALUES).path(value.asText());
     if (dates instanceof ObjectNode listed) {
       return listed.deepCopy().put("deprecated", true);
     }

@@ -26,6 +26,15 @@ record Values(Document document, ObjectNode schema) {
         && Stream.concat(other.required(), each.required()).allMatch(name -> declares(name) || one.declares(name))));
   }
 
+  /** Whether the other schema requires only the type and properties that this one requires too. */
+  boolean alwaysMatches(Values other) {
+    return other.schema.propertyStream().allMatch(member -> switch (member.getKey()) {
+      case "required" -> other.required().allMatch(name -> required().anyMatch(name::equals));
+      case "type" -> member.getValue().equals(schema.get("type")) && (!namesNull() || other.namesNull());
+      default -> SchemaForm.isNote(member.getKey());
+    });
+  }
+
   /** Whether a property, required or not, has no listed value in common. */
   boolean differInATag(Values other) {
     return schema.path("properties").propertyStream().map(Map.Entry::getKey)

@@ -110,13 +110,20 @@ final class VariantDiff {
     }
     for (int i = is; i < was; i++) {
       // Beside what else is said they allowed less, so that without them more fits.
-      changes.removed(direction == Direction.REQUEST ? Rule.VARIANTS_HARMLESS : Rule.VARIANTS_CHANGED, place + " " + keyword(old, i),
-          names(before, list(old, i)));
+      boolean harmless = direction == Direction.REQUEST || satisfies(new Values(after, now), new Values(before, old), i);
+      changes.removed(harmless ? Rule.VARIANTS_HARMLESS : Rule.VARIANTS_CHANGED, place + " " + keyword(old, i), names(before, list(old, i)));
     }
     for (int i = was; i < is; i++) {
-      changes.added(direction == Direction.REQUEST ? Rule.VARIANTS_CHANGED : Rule.VARIANTS_HARMLESS, place + " " + keyword(now, i),
-          names(after, list(now, i)));
+      boolean harmless = direction == Direction.RESPONSE || satisfies(new Values(before, old), new Values(after, now), i);
+      changes.added(harmless ? Rule.VARIANTS_HARMLESS : Rule.VARIANTS_CHANGED, place + " " + keyword(now, i), names(after, list(now, i)));
     }
+  }
+
+  /** Whether every value of the writer matches one variant of a union that only the reader has and, for oneOf, no other variant. */
+  private static boolean satisfies(Values writer, Values reader, int union) {
+    List<Values> variants = list(reader.schema(), union).stream().map(reader::of).toList();
+    return variants.stream().anyMatch(writer::alwaysMatches)
+        && (keyword(reader.schema(), union).equals("anyOf") || variants.stream().filter(writer::mayBeSentAs).count() == 1);
   }
 
   private static void removeUnlessKept(String name, Document document, List<JsonNode> members, Document other, List<JsonNode> otherMembers) {
@@ -161,7 +168,7 @@ final class VariantDiff {
     return schema.path(SchemaForm.VARIANTS).get(index).fieldNames().next();
   }
 
-  private static List<JsonNode> list(ObjectNode schema, int index) {
+  static List<JsonNode> list(ObjectNode schema, int index) {
     List<JsonNode> members = new ArrayList<>();
     schema.path(SchemaForm.VARIANTS).get(index).forEach(list -> list.forEach(members::add));
     return members;

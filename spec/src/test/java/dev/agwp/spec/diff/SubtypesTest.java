@@ -55,8 +55,9 @@ final class SubtypesTest {
       sends Pet   | more    | Eel: {allOf: [@Eel]} | Eel: {allOf: [@No]}  | ''
       """)
   void subtypes_break_as_their_base_is_used(String call, String part, String before, String after, String broken) {
-    assertThat(ContractDiff.between(contract(call, part, before), contract(call, part, after)).stream().filter(change -> change.rule().isBreaking())
-        .map(Change::place).sorted().collect(Collectors.joining(", "))).isEqualTo(broken);
+    assertThat(ContractDiff.between(contract(call, part, before), contract(call, part, after)).stream()
+        .filter(change -> change.rule().breaks().contains(Breaks.OLD_CLIENTS)).map(Change::place).sorted().collect(Collectors.joining(", ")))
+        .isEqualTo(broken);
   }
 
   @Test

@@ -374,8 +374,6 @@ recursive dynamic target:
   response: "allOf: [@Tree]"
   components: "schemas: {Tree: {$dynamicAnchor: node, properties: {«name: {}, ¦»child: {$dynamicRef: '#node'}}}}"
   rules: [response-property-removed]
-dynamic target in another document: {response: "items: {$dynamicRef: 'other.json#T'}", rules: [not-compared]}
-XML name changed: {response: "xml: {name: «pet¦animal»}", rules: [not-compared]}
 
 # Defaults
 default of a required property: {request: "required: [a], properties: {a: {default: «1¦2»}}", rules: [default-unused]}

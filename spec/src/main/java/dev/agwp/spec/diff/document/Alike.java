@@ -19,6 +19,10 @@ public final class Alike {
     sameVersion = before.root().path("openapi").equals(after.root().path("openapi"));
     Set<String> references = new HashSet<>();
     gather(before.root(), references);
+    if (before.isCollection()) {
+      before.root().path("components").forEachEntry((kind, components) -> components.fieldNames()
+          .forEachRemaining(name -> references.add(Document.toComponent(kind, name).get("$ref").asText())));
+    }
     List.copyOf(references).forEach(reference -> references.addAll(before.subtypes().of(reference)));
     Map<String, Set<String>> referring = new HashMap<>();
     Deque<String> spreading = new ArrayDeque<>();

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -80,8 +79,7 @@ final class Alternatives {
     Set<String> types = new TreeSet<>();
     for (JsonNode written : members) {
       JsonNode member = follow.apply(written);
-      if (!member.path("type").isTextual() || member.properties().stream().anyMatch(
-          each -> !each.getKey().equals("type") && !SchemaForm.isWords(each.getKey()))) {
+      if (!hasOnlyType(member)) {
         return false;
       }
       types.add(member.get("type").asText());
@@ -93,25 +91,36 @@ final class Alternatives {
     return true;
   }
 
-  /** A text, or one of these texts: any text then, of which some are known. */
+  /** Any string or integer, or one of some listed ones: an open set, of which some values are known. */
   private boolean addAsOpenSet(ObjectNode schema) {
-    boolean open = false;
-    Set<JsonNode> known = new LinkedHashSet<>();
-    for (JsonNode text : members.stream().flatMap(member -> leaves(member, 0)).toList()) {
-      if (!text.path("type").asText().equals("string") || text.has("allOf")) {
-        return false;
-      }
-      open |= text.properties().stream().allMatch(each -> each.getKey().equals("type") || SchemaForm.isWords(each.getKey()));
-      text.path("enum").forEach(known::add);
-      if (text.has("const")) {
-        known.add(text.get("const"));
-      }
-    }
-    if (!open || schema.has("type")) {
+    List<JsonNode> leaves = members.stream().flatMap(member -> leaves(member, 0)).toList();
+    String type = leaves.isEmpty() ? "" : typeOf(leaves.get(0));
+    if (!List.of("string", "integer").contains(type) || !schema.path("type").asText(type).equals(type)
+        || leaves.stream().anyMatch(leaf -> !typeOf(leaf).equals(type) || leaf.has("allOf"))
+        || leaves.stream().noneMatch(Alternatives::hasOnlyType)) {
       return false;
     }
-    known.forEach(schema.put("type", "string").putArray(SchemaForm.KNOWN)::add);
+    schema.put("type", type).putArray(SchemaForm.KNOWN).addAll(leaves.stream().flatMap(Alternatives::values).distinct().toList());
+    leaves.stream().filter(leaf -> leaf.path("deprecated").asBoolean())
+        .forEach(leaf -> values(leaf).forEach(value -> schema.withObjectProperty(SchemaForm.DEPRECATED_VALUES).set(value.asText(), leaf)));
     return true;
+  }
+
+  private static boolean hasOnlyType(JsonNode schema) {
+    return schema.path("type").isTextual()
+        && schema.propertyStream().allMatch(each -> each.getKey().equals("type") || SchemaForm.isWords(each.getKey()));
+  }
+
+  /** The declared type, or else the type of all listed values. */
+  private static String typeOf(JsonNode schema) {
+    if (schema.has("type") || values(schema).findAny().isEmpty()) {
+      return schema.path("type").asText();
+    }
+    return values(schema).allMatch(JsonNode::isTextual) ? "string" : values(schema).allMatch(JsonNode::isIntegralNumber) ? "integer" : "";
+  }
+
+  private static Stream<JsonNode> values(JsonNode schema) {
+    return Stream.concat(schema.path("enum").valueStream(), Stream.ofNullable(schema.get("const")));
   }
 
   /** A member that only lists further alternatives stands for those. */

@@ -159,7 +159,11 @@ public final class Document {
   }
 
   public static JsonNode toSchema(String name) {
-    return Reference.to(SCHEMAS + name.replace("~", "~0").replace("/", "~1"));
+    return toComponent("schemas", name);
+  }
+
+  public static JsonNode toComponent(String kind, String name) {
+    return Reference.to("#/components/" + kind + "/" + name.replace("~", "~0").replace("/", "~1"));
   }
 
   /** Paths that are alike but for the names of their parameters: each stands for itself then. */
@@ -337,6 +341,26 @@ public final class Document {
   public Reference reference(JsonNode schema) {
     Reference reference = Reference.of(schema, ignoresBeside());
     return reference == null || !reference.to().startsWith(SCHEMAS) && !reference.to().startsWith(SplitDocument.FILES) ? null : reference;
+  }
+
+  /** The keywords beside a reference that OpenAPI 3.0 ignores, without those that restrict no value. */
+  public ObjectNode ignoredKeywords(JsonNode given) {
+    if (!hasIgnoredKeywords(given)) {
+      return JsonNodeFactory.instance.objectNode();
+    }
+    ObjectNode ignored = SchemaForm.of((ObjectNode) given).without("$ref");
+    ignored.properties().removeIf(member -> SchemaForm.admitsTheSame(member.getKey(), member.getValue()));
+    return ignored;
+  }
+
+  /** As {@link #schema}, but with the keywords beside a reference in every version of OpenAPI. */
+  public ObjectNode intendedSchema(JsonNode given) {
+    return hasIgnoredKeywords(given) ? Intersection.of(List.of(schema(given), flattened(((ObjectNode) given).deepCopy().without("$ref"), 0)))
+        : schema(given);
+  }
+
+  private boolean hasIgnoredKeywords(JsonNode given) {
+    return given.size() > 1 && given.path("$ref").isTextual() && ignoresBeside();
   }
 
   /** The schema in one form, with all that allOf brings. */

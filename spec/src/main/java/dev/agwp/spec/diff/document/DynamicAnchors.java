@@ -9,7 +9,6 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -19,7 +18,7 @@ public final class DynamicAnchors {
   public static final String ANCHOR = "$dynamicAnchor";
 
   private final Document document;
-  private final Map<String, Optional<JsonNode>> targets = new HashMap<>();
+  private final Map<String, List<JsonNode>> targets = new HashMap<>();
 
   public DynamicAnchors(Document document) {
     this.document = document;
@@ -60,18 +59,18 @@ public final class DynamicAnchors {
     return target instanceof ObjectNode schema ? schema.deepCopy().without(ANCHOR) : target;
   }
 
-  /** The target of a reference that has only one candidate: a JSON pointer, or an anchor that the document declares once. */
-  public Optional<JsonNode> onlyTarget(String reference) {
+  /** The schemas of this document that a reference can select: the target of a JSON pointer, or those that declare the anchor. */
+  public List<JsonNode> candidates(String reference) {
     return targets.computeIfAbsent(reference, this::find);
   }
 
-  private Optional<JsonNode> find(String reference) {
+  private List<JsonNode> find(String reference) {
     if (reference.startsWith("#/")) {
-      return document.target(reference).isMissingNode() ? Optional.empty() : Optional.of(Reference.to(reference));
+      return document.target(reference).isMissingNode() ? List.of() : List.of(Reference.to(reference));
     }
     List<JsonNode> found = new ArrayList<>();
     collect(document.root(), reference, found);
-    return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+    return found;
   }
 
   /** Whether a reference names the schema's own anchor, dynamic or plain. */

@@ -42,9 +42,10 @@ final class Reach {
       document.follow(node);
       visit(document.target(reference), role == Role.DATA ? role : Role.DEFINITION);
     }
-    Reference used = role == Role.USE && document.subtypes().hasBases() ? document.reference(node) : null;
-    if (used != null && bases.add(used.to())) {
-      document.subtypes().of(used.to()).forEach(subtype -> visit(Reference.to(subtype), Role.USE));
+    for (Reference base : role == Role.USE ? document.subtypes().basesOf(node) : List.<Reference>of()) {
+      if (bases.add(base.to())) {
+        document.subtypes().of(base.to()).forEach(subtype -> visit(Reference.to(subtype), Role.USE));
+      }
     }
     if (role != Role.DATA && node.path(DynamicAnchors.REFERENCE).isTextual()) {
       dynamicTargets(node.get(DynamicAnchors.REFERENCE).asText());

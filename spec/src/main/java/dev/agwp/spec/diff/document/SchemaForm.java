@@ -17,6 +17,8 @@ public final class SchemaForm {
   public static final String VARIANTS = "variants";
   /** Values that are known of a text that may have others. */
   public static final String KNOWN = "known";
+  /** The dates of deprecated values, by value. */
+  public static final String DEPRECATED_VALUES = "x-deprecated-enum-values";
   /** What is left of allOf: a list of schemas that hold too, and cannot be merged with the rest. */
   public static final String ALSO = "also";
   /** Names of properties that one member of allOf declares and another, closed one does not. */
@@ -89,6 +91,7 @@ public final class SchemaForm {
     exclusive(schema, "maximum", "exclusiveMaximum", -1);
     content(schema);
     items(schema);
+    requiredFlags(schema);
     schema.properties().removeIf(member -> isDefault(member.getKey(), member.getValue()));
     if (ANY_TEXT.contains(schema.path("pattern").asText("no"))) {
       schema.remove("pattern");
@@ -137,11 +140,29 @@ public final class SchemaForm {
 
   /** Older drafts of JSON Schema write a tuple as a list of items. Where no further item fits, the length is limited. */
   private static void items(ObjectNode schema) {
+    JsonNode additional = schema.remove("additionalItems");
     if (schema.path("items").isArray()) {
       schema.set("prefixItems", schema.remove("items"));
-    } else if (schema.path("items").isBoolean() && !schema.get("items").asBoolean()) {
+      if (additional != null) {
+        schema.set("items", additional);
+      }
+    }
+    if (schema.path("items").isBoolean() && !schema.get("items").asBoolean()) {
       schema.put("maxItems", Math.min(schema.path("prefixItems").size(), schema.path("maxItems").asInt(Integer.MAX_VALUE)));
     }
+  }
+
+  /** {@code required: true} on a property itself is invalid, but common. Its author means the object's list. */
+  private static void requiredFlags(ObjectNode schema) {
+    if (schema.path("required").isBoolean()) {
+      schema.remove("required");
+    }
+    schema.path("properties").forEachEntry((name, property) -> {
+      if (property.path("required").isBoolean() && ((ObjectNode) property).remove("required").asBoolean()) {
+        ArrayNode names = schema.get("required") instanceof ArrayNode listed ? listed : schema.putArray("required");
+        names.add(name);
+      }
+    });
   }
 
   /** A number here is 3.1, true is 3.0: a limit of its own, or a word about the one beside it. Whole numbers have a next one. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Inheritance as OpenAPI has it. A schema with a discriminator, its own or inherited, and without oneOf or anyOf is a base. It stands for those in
@@ -40,13 +41,20 @@ public final class Subtypes {
     }
   }
 
-  boolean hasBases() {
-    return hasBases;
-  }
-
   /** References to the subtypes of what a reference leads to, by the value that selects each; empty where that is no base. */
   public Optional<Map<String, String>> byValue(String reference) {
     return hasBases ? known.computeIfAbsent(reference, to -> find(end(document.target(to)))) : Optional.empty();
+  }
+
+  /** The bases that a schema refers to where it is used, alone or with additions. A named subtype does not lead to its own base. */
+  public List<Reference> basesOf(JsonNode schema) {
+    if (!hasBases) {
+      return List.of();
+    }
+    Reference whole = document.reference(schema);
+    Stream<Reference> own = Stream.ofNullable(whole != null || !schema.path("$ref").isTextual() ? whole
+        : document.reference(Reference.to(schema.get("$ref").asText()))).filter(reference -> byValue(reference.to()).isPresent());
+    return whole != null ? own.toList() : Stream.concat(own, schema.path("allOf").valueStream().flatMap(part -> basesOf(part).stream())).toList();
   }
 
   /** References to the subtypes, if there are any. */
