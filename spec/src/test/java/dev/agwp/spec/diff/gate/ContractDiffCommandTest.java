@@ -153,7 +153,7 @@ final class ContractDiffCommandTest {
     Path text = Files.writeString(folder.resolve("text.yaml"), "type: string\n");
 
     assertThat(run(inline.toString(), aliased.toString()).output()).startsWith("No difference");
-    assertThat(run(inline.toString(), split.toString()).status()).isZero();
+    assertThat(run(inline.toString(), split.toString(), "--breaks=old-clients").status()).isZero();
     Files.writeString(text, "type: integer\n");
     assertThat(run(inline.toString(), split.toString()).output()).contains("response-type-changed");
   }

@@ -270,6 +270,16 @@ final class ExamplesTest {
   }
 
   @Test
+  void hook_rejects_a_document_that_git_does_not_track() {
+    run(clone, "git rm -q --cached api/openapi.yaml && " + COMMIT).orThrow();
+
+    Command.Finished hook = run(clone, EXAMPLES.resolve("pre-commit.sh").toString());
+
+    assertThat(hook.status()).isEqualTo(2);
+    assertThat(hook.output()).contains("git does not track api/openapi.yaml");
+  }
+
+  @Test
   void a_tag_that_is_called_as_the_base_branch_does_not_let_a_break_pass() throws IOException {
     for (Path repository : List.of(folder.resolve("origin"), clone)) {
       Files.writeString(repository.resolve("api/openapi.yaml"), SHOP.replace("get:", "put:"));
