@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +39,7 @@ final class BriefReportTest {
           Changed the operation ID of `GET /renamed` from `old` to `new`. The generated method will be renamed.
           at new.yaml:4
 
-        46 compatible changes
+        46 compatible changes, including 1 new operation
           - Added operation `GET /new`. [operation-added]
           - 45 description edits.
 
@@ -85,9 +84,9 @@ final class BriefReportTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      --format=table                        | old-clients,old-servers,wire-only
-      --format=markdown                     | old-clients,old-servers,wire-only
-      --version-rule                        | old-clients,old-servers,wire-only
+      --format=table                        | old-clients,wire-only
+      --format=markdown                     | old-clients,wire-only
+      --version-rule                        | old-clients,wire-only
       --breaks=generated-source,old-servers | old-servers
       """)
   void failure_of_generated_source_alone_ends_with_the_option_that_passes(String option, String kinds) throws IOException {
@@ -113,14 +112,11 @@ final class BriefReportTest {
     return IntStream.range(0, count).mapToObj(i -> "  /p" + i + ": {get: {" + content.apply(i) + "}}\n").collect(Collectors.joining());
   }
 
-  /** {@code <a|b>} stands for a in the old document and b in the new one. */
   private void write(String paths) throws IOException {
-    String document = "openapi: 3.0.3\ninfo: {title: Shop, version: 1.0.0}\npaths:\n" + paths;
-    Files.writeString(directory.resolve("old.yaml"), document.replaceAll("<([^|]*)\\|([^>]*)>", "$1"));
-    Files.writeString(directory.resolve("new.yaml"), document.replaceAll("<([^|]*)\\|([^>]*)>", "$2"));
+    Pair.write(directory, "openapi: 3.0.3\ninfo: {title: Shop, version: 1.0.0}\npaths:\n" + paths);
   }
 
   private Run run(String... options) {
-    return Run.in(directory, Stream.concat(Stream.of("old.yaml", "new.yaml"), Stream.of(options)).toArray(String[]::new));
+    return new Pair(directory).run(options);
   }
 }
