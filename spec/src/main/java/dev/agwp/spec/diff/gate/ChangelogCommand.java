@@ -123,7 +123,7 @@ final class ChangelogCommand implements Callable<Integer> {
   private void release(String heading, Input document) {
     sections.addFirst(released == null ? MarkdownReport.firstRelease(heading)
         : MarkdownReport.release(heading, released.changesTo(document, scope.policy()),
-            Explanation.between(released.contract(), document.contract())));
+            Explanation.between(released.contract(), document.contract(), scope.policy().stabilityExtensions())));
     released = document;
   }
 }
