@@ -1,5 +1,7 @@
 package dev.agwp.spec.diff.report;
 
+import dev.agwp.spec.diff.Change;
+import dev.agwp.spec.diff.Rule;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -36,7 +38,7 @@ record ChangeGroup(List<Finding> findings, int varying) {
   }
 
   private static Stream<Template> templates(Finding finding) {
-    List<String> parts = Prose.split(finding.explanation().sentence());
+    List<String> parts = parts(finding);
     String remarks = finding.change().detail() + "\n" + finding.remarks();
     Stream<Template> withGap = IntStream.range(0, parts.size() / 2).mapToObj(span -> {
       List<String> rest = new ArrayList<>(parts);
@@ -46,16 +48,24 @@ record ChangeGroup(List<Finding> findings, int varying) {
     return Stream.concat(Stream.of(new Template(parts, 0, remarks)), withGap);
   }
 
+  /** No two methods have the same signature, so a group omits the signatures if the detail states what changed. */
+  private static List<String> parts(Finding finding) {
+    String sentence = finding.explanation().sentence();
+    Change change = finding.change();
+    return Prose.split(change.rule() != Rule.GENERATED_SIGNATURE_CHANGED || change.detail().isEmpty() ? sentence
+        : sentence.replace(" from " + Prose.code(change.before()) + " to " + Prose.code(change.after()), ""));
+  }
+
   /** For example "Added query parameter `limit` to `GET /a`, `GET /b` and 43 more." Long values are truncated. */
   String sentence() {
     List<String> names = names();
-    List<String> parts = new ArrayList<>(Prose.split(findings.get(0).explanation().sentence()));
+    List<String> parts = new ArrayList<>(findings.size() == 1 ? Prose.split(findings.get(0).explanation().sentence()) : parts(findings.get(0)));
     parts.set(varying, Prose.list(names, NAMES_MAX));
     return Prose.render(String.join("", parts), UnaryOperator.identity(), value -> Prose.code(Prose.truncated(value, VALUE_CHARS_MAX)));
   }
 
   private List<String> names() {
-    return findings.stream().map(finding -> Prose.split(finding.explanation().sentence()).get(varying)).distinct().toList();
+    return findings.stream().map(finding -> parts(finding).get(varying)).distinct().toList();
   }
 
   /** @param reason the consequence; empty if the report states it elsewhere */

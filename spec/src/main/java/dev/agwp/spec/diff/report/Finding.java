@@ -67,7 +67,8 @@ public record Finding(Change change, Severity severity, String accepted, Lines l
   }
 
   private String instability() {
-    return isUnstableBreak() ? "Allowed because the old document marks the affected operations as " + explanation.stability() + "." : "";
+    boolean isAllowed = isUnstableBreak() || (isUncompared() && !fails() && explanation.isUnstable());
+    return isAllowed ? "Allowed because the old document marks the affected operations as " + explanation.stability() + "." : "";
   }
 
   /** A changelog states the reason once for each rule, and who is affected only for a break. */

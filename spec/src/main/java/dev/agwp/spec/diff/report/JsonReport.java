@@ -3,11 +3,9 @@ package dev.agwp.spec.diff.report;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.source.Location;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** A report for programs, which tells all. */
 final class JsonReport {
@@ -67,29 +65,6 @@ final class JsonReport {
       location(node.putObject("before_at"), finding.lines().before());
       location(node.putObject("after_at"), finding.lines().after());
     }
-  }
-
-  /** YAML, in which texts may stand as JSON writes them. Who lets a break pass says why, so that this is left to write. */
-  static String entries(Report report) {
-    return report.documents().stream().map(document -> entries(document.comparison())).collect(Collectors.joining());
-  }
-
-  private static String entries(Comparison comparison) {
-    StringBuilder entries = new StringBuilder();
-    comparison.findings().stream().filter(finding -> finding.fails() && (finding.isBreaking() || finding.isUncompared())).forEach(finding -> {
-      Change change = finding.change();
-      entries.append("- rule: ").append(change.rule().id())
-          .append("\n  place: ").append(quoted(change.place()))
-          .append("\n  before: ").append(quoted(change.before()))
-          .append("\n  after: ").append(quoted(change.after()))
-          .append("\n  version: ").append(quoted(comparison.after()))
-          .append("\n  justification:\n");
-    });
-    return entries.toString();
-  }
-
-  private static String quoted(String text) {
-    return escaped(TextNode.valueOf(text).toString());
   }
 
   /** Returns JSON that has the same value, and is safe to print in a log and to read as YAML. */

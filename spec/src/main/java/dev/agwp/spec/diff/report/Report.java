@@ -1,5 +1,6 @@
 package dev.agwp.spec.diff.report;
 
+import dev.agwp.spec.diff.Rule;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -37,6 +38,9 @@ public record Report(List<DocumentResult> documents, String passingOption) {
     lines.add((fails() ? "Failed: " : "Passed: ") + failing + " failing, " + (allowed == 0 ? "" : allowed + " allowed, ") + compatible + " compatible"
         + (isPair() ? "" : " in " + Prose.count(documents.size(), "document")) + "."
         + (findings.size() > 1 || compatible > 0 ? " `--all` lists each change." : ""));
+    if (findings.stream().anyMatch(finding -> finding.fails() && finding.change().rule() != Rule.VERSION_TOO_LOW)) {
+      lines.add("To accept intended changes, run `contract-diff accept --justification TEXT` with the same arguments.");
+    }
     if (!passingOption.isEmpty()) {
       lines.add("The check fails only because of generated source. To ignore such changes, use " + Prose.code(passingOption) + ".");
     }

@@ -50,7 +50,7 @@ final class ChangelogTest {
         "## Unreleased", "### Added", "- `operation-added`", "  - Added operation `GET /c` (`c`).",
         "## 2.0.0 - 2026-03-01", "### Breaking",
         "- `operation-removed` breaks old clients and generated source. Clients that call the operation will get 404 or 405.",
-        "  - Removed operation `GET /a` (`a`).",
+        "  - Removed operation `GET /a` (`a`). It was not deprecated.",
         "### Added", "- `operation-added`", "  - Added operation `GET /b` (`b`).",
         "## 1.0.0 - 2026-03-01", "The earliest release compared.");
     assertThat(run.status()).isZero();

@@ -44,6 +44,7 @@ final class BriefReportTest {
           - 45 description edits.
 
         Failed: 46 failing, 46 compatible. `--all` lists each change.
+        To accept intended changes, run `contract-diff accept --justification TEXT` with the same arguments.
         """);
     assertThat(run("--format=markdown").output()).containsOnlyOnce("Changed `maximum`").doesNotContain("New text")
         .containsSubsequence("(45 changes)", "operation-id-changed", "45 description edits.", "\nFailed: 46 failing, 46 compatible.");
@@ -68,6 +69,20 @@ final class BriefReportTest {
     assertThat(run(format).output()).contains("1 description edit.", "Passed: 0 failing, 1 compatible.").doesNotContain("New text");
     assertThat(run(format, "--severity=description-changed=warning").output()).contains("New text", "Passed: 0 failing, 1 allowed,");
     assertThat(run(format, "--severity=description-changed=error").output()).contains("New text", "Failed: 1 failing");
+  }
+
+  @Test
+  void signatures_that_change_for_the_same_reason_share_a_line() throws IOException {
+    write(operations(12, i -> "operationId: get" + i + "<|, parameters: [{name: trace, in: query, schema: {type: string}}]>"));
+
+    assertThat(run().output()).containsOnlyOnce("Changed the generated method").contains("`GET /p4` and 7 more. The new argument is `trace`.");
+  }
+
+  @Test
+  void removed_operations_are_grouped_by_whether_they_were_deprecated() throws IOException {
+    write("  /kept: {get: {}}\n<" + operations(4, i -> "deprecated: " + (i < 2)) + "|>");
+
+    assertThat(run().output()).contains("`GET /p0` and `GET /p1`. It was deprecated.", "`GET /p2` and `GET /p3`. It was not deprecated.");
   }
 
   @Test

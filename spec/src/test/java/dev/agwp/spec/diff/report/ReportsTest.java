@@ -55,9 +55,9 @@ final class ReportsTest {
     write("old/shop.yaml", SHOP);
     write("old/parts/order.yaml", ORDER);
     write("new.yaml", SHOP.replace("maximum: 100", "maximum: 50"));
-    write("parts/order.yaml", ORDER.replace("30", "20") + "    note:\n      type: string\n");
+    write("parts/order.yaml", ORDER.replace("30", "40") + "    note:\n      type: string\n");
     write("accepted.yaml", """
-        - {rule: response-limit-tightened, place: Order.id, before: maxLength 30, after: maxLength 20, version: 1.0.0,
+        - {rule: response-limit-loosened, place: Order.id, before: maxLength 30, after: maxLength 40, version: 1.0.0,
            justification: No order ever had a longer one.}
         """);
   }
@@ -79,9 +79,9 @@ final class ReportsTest {
   void a_change_is_told_with_the_file_and_the_line_on_which_it_was_made() throws IOException {
     assertThat(report("oneline").lines()).containsExactly(
         "new.yaml:8: error: " + FAILURE,
-        "parts/order.yaml:6: info: Changed `maxLength` of response property `Order.id` from `30` to `20`. Regenerated clients that validate "
-            + "responses may reject values from older servers. Used by GET /orders. Accepted: No order ever had a longer one. "
-            + "[response-limit-tightened]",
+        "parts/order.yaml:6: info: Changed `maxLength` of response property `Order.id` from `30` to `40`. Clients that validate "
+            + "responses will reject the newly allowed values. Used by GET /orders. Accepted: No order ever had a longer one. "
+            + "[response-limit-loosened]",
         "parts/order.yaml:7: info: Added response property `Order.note` (string). Clients are expected to ignore unknown properties. "
             + "Used by GET /orders. [response-property-added]");
     assertThat(report("table")).contains("No order ever had a longer one.\n  at parts/order.yaml:6\n");
@@ -129,7 +129,7 @@ final class ReportsTest {
     write("consumers.txt", "<script> listOrders");
 
     assertThat(report("html")).containsSubsequence("old/parts/order.yaml:6", "<ol start=\"3\"><li>  properties:", "<mark>      maxLength: 30</mark>",
-        ">parts/order.yaml:6", "<mark>      maxLength: 20</mark><li>    note:").contains("&lt;script&gt; (listOrders)").doesNotContain("<script");
+        ">parts/order.yaml:6", "<mark>      maxLength: 40</mark><li>    note:").contains("&lt;script&gt; (listOrders)").doesNotContain("<script");
   }
 
   @Test
@@ -137,8 +137,9 @@ final class ReportsTest {
     JsonNode published = new ObjectMapper().readTree(Path.of("contract-diff/report.schema.json").toFile());
     Schema schema = SchemaRegistry.withDialect(Dialects.getDraft202012()).getSchema(published);
     assertThat(schema.validate(new ObjectMapper().readTree(report("json")))).isEmpty();
-    write("contract-diff.yaml", "consumers: consumers.txt");
+    write("contract-diff.yaml", "consumers: consumers.txt\nseverity: {request-limit-tightened: error}");
     write("consumers.txt", "board listOrders id");
+    write("old/shop.yaml", SHOP.replace("title: Shop", "title: Shop, x-beta: true"));
 
     JsonNode report = new ObjectMapper().readTree(report("json"));
 
