@@ -73,7 +73,7 @@ final class ManualExamplesTest {
   }
 
   static List<Path> pagesWithExamples() throws IOException {
-    List<Path> pages = new ArrayList<>(List.of(Path.of("../spec/contract-diff.md")));
+    List<Path> pages = new ArrayList<>(List.of(Path.of("../spec/contract-diff.md"), Path.of("../spec/contract-diff/accepted-breaks.md")));
     try (Stream<Path> files = Files.list(Path.of("../server/docs"))) {
       for (Path page : files.filter(file -> file.toString().endsWith(".md")).sorted().toList()) {
         if (!new PageExamples(Files.readString(page)).isEmpty()) {
