@@ -234,7 +234,8 @@ final class ReportsTest {
     String comment = report("markdown");
     long shown = comment.lines().filter(line -> line.startsWith("- Added required query parameter `<b>*|@everyone")).count();
     assertThat(shown).isGreaterThanOrEqualTo(60);
-    assertThat(comment).hasSizeLessThan(65_536).contains("\n" + (3000 - shown) + " more not shown.");
+    // The generated signature changes too.
+    assertThat(comment).hasSizeLessThan(65_536).contains("\n" + (3001 - shown) + " more not shown.");
     assertThat(comment.replaceAll("`[^`]*`", "")).doesNotContain("<b>", "@everyone", "https:");
   }
 }
