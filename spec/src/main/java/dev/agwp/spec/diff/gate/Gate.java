@@ -44,7 +44,8 @@ record Gate(Set<Breaks> counts, Map<Rule, Severity> severities, Accepted accepte
         reason = "Version " + after + " allows breaking changes.";
       }
       if (severity != Severity.none) {
-        findings.add(new Finding(change, reason == null ? severity : Severity.info, reason, lines.apply(change), consumers.apply(change), explanation));
+        findings.add(new Finding(change, reason == null ? severity : Severity.info, reason, lines.apply(change), consumers.apply(change),
+            explanation));
       }
     }
     if (step != null && !step.tellsOf(findings)) {

@@ -40,7 +40,7 @@ final class MultiFileLayoutTest {
   void an_accepted_break_can_name_the_root_file_in_a_reference(String accepted, int status) throws IOException {
     files.writeBoth("api.yaml", ACCEPTS.formatted("{$ref: Books.yaml}") + "components: {schemas: {Book: {type: string}}}");
     files.writeBoth("Books.yaml", "{type: array</, items: {$ref: 'api.yaml#/components/schemas/Book'}>}");
-    files.write("contract-diff.yaml", "accepted: accepted.yaml");
+    files.write("contract-diff.yaml", "accepted: accepted.yaml\nbreaks: [old-clients]");
     files.write("accepted.yaml", """
         - rule: request-limit-tightened
           place: Books[]
