@@ -86,8 +86,7 @@ final class LimitDiff {
       return;
     }
     Limit stricter = Objects.requireNonNull(sign < 0 ? now : old);
-    boolean breaks = sign < 0 || schemas.direction() == Direction.RESPONSE;
-    if (breaks && ImpliedLimits.satisfies(sign < 0 ? schemas.old() : schemas.now(), stricter.keyword(), stricter.number())) {
+    if (ImpliedLimits.satisfies(sign < 0 ? schemas.old() : schemas.now(), stricter.keyword(), stricter.number())) {
       changes.add(Rule.KEYWORD_WITHOUT_EFFECT, schemas.place(), text(old), text(now), IMPLIED);
     } else {
       tell(schemas.place(), text(old), text(now), schemas.direction(), sign > 0);

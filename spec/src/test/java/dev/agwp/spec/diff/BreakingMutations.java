@@ -119,7 +119,6 @@ final class BreakingMutations extends Mutations {
         d -> ((ObjectNode) parameters(d, "listJobs").get(2).get("schema")).put("maximum", 10));
     add("the limit of an answer is loosened", Rule.RESPONSE_LIMIT_LOOSENED, d -> property(d, "Job", "progress").put("maximum", 100),
         d -> property(d, "Job", "progress").put("maximum", 200));
-    add("an answer gets a limit", Rule.RESPONSE_LIMIT_TIGHTENED, d -> property(d, "Job", "summary").put("maxLength", 10));
     add("a maximum becomes exclusive", Rule.REQUEST_LIMIT_TIGHTENED,
         d -> property(d, "ClaimJobRequest", "wait_seconds").put("exclusiveMaximum", true));
   }
@@ -192,8 +191,10 @@ final class BreakingMutations extends Mutations {
         d -> operation(d, "getJob").putArray("servers").addObject().put("url", "https://other.example"));
     add("the URL of the server is changed", Rule.SERVER_URL_REMOVED, d -> ((ObjectNode) d.at("/servers/0")).put("url", "http://127.0.0.1:9090"));
     add("a format of the request is removed", Rule.REQUEST_MEDIA_TYPE_REMOVED, d -> content(d, "claimJob").remove(PROTOBUF));
-    add("JSON is no longer the first format of the request", Rule.REQUEST_MEDIA_TYPE_ORDER_CHANGED,
-        d -> content(d, "claimJob").set(JSON, content(d, "claimJob").remove(JSON)));
+    add("scopes come to a contract that knew none", Rule.SCOPES_INTRODUCED, d -> {
+      scopes(d, "listJobs", "read");
+      scopes(d, "retryJob", "operate");
+    });
     add("a request body is removed", Rule.REQUEST_BODY_REMOVED, d -> operation(d, "releaseJob").remove("requestBody"));
     add("a request body becomes required", Rule.REQUEST_BODY_REQUIRED,
         d -> operation(d, "cancelJob").set("requestBody", operation(d, "releaseJob").get("requestBody").deepCopy()));
@@ -245,11 +246,6 @@ final class BreakingMutations extends Mutations {
     add("a field is removed though its sunset has come", Rule.REQUEST_PROPERTY_REMOVED,
         d -> deprecate(property(d, "FailJobRequest", "reason"), "2020-01-01", "2021-01-01"),
         d -> properties(d, "FailJobRequest").remove("reason"));
-    add("the release that brought a field is told otherwise", Rule.SINCE_CHANGED, d -> property(d, "Job", "summary").put("x-since", "1.2.0"),
-        d -> property(d, "Job", "summary").put("x-since", "1.1.0"));
-    add("the release that brought a parameter is told no longer", Rule.SINCE_CHANGED,
-        d -> ((ObjectNode) parameters(d, "listJobs").get(0)).put("x-since", "1.2.0"),
-        d -> ((ObjectNode) parameters(d, "listJobs").get(0)).remove("x-since"));
   }
 
   private void ofParameters() {

@@ -59,6 +59,8 @@ public final class CompatibleMutations extends Mutations {
     add("a format is widened", Rule.REQUEST_FORMAT_WIDENED, d -> property(d, "ClaimJobRequest", "max_jobs").put("format", "int64"));
     add("null is allowed", Rule.REQUEST_NULL_ALLOWED, d -> property(d, "FailJobRequest", "message").put("nullable", true));
     add("a default is stated", Rule.DEFAULT_ADDED, d -> property(d, "FailJobRequest", "message").put("x-server-default", "none"));
+    add("JSON is no longer the first format of the request", Rule.REQUEST_MEDIA_TYPE_ORDER_CHANGED,
+        d -> content(d, "claimJob").set("application/json", content(d, "claimJob").remove("application/json")));
     add("a request body becomes optional", Rule.REQUEST_BODY_OPTIONAL,
         d -> ((ObjectNode) operation(d, "releaseJob").get("requestBody")).put("required", false));
     add("a request body may be sent", Rule.REQUEST_BODY_ADDED, d -> {
@@ -88,6 +90,7 @@ public final class CompatibleMutations extends Mutations {
     add("an enum of an answer loses a value", Rule.RESPONSE_ENUM_VALUE_REMOVED,
         d -> property(d, "Job", "state").putArray("enum").add("queued").add("claimed"),
         d -> property(d, "Job", "state").withArray("enum").remove(1));
+    add("an answer gets a limit", Rule.RESPONSE_LIMIT_TIGHTENED, d -> property(d, "Job", "summary").put("maxLength", 10));
     add("an answer is never null any more", Rule.RESPONSE_NULL_REFUSED, d -> property(d, "Job", "summary").put("nullable", true),
         d -> property(d, "Job", "summary").remove("nullable"));
     add("an answer is never one of its variants any more", Rule.RESPONSE_VARIANT_REMOVED,
@@ -117,11 +120,12 @@ public final class CompatibleMutations extends Mutations {
     add("a webhook is added", Rule.WEBHOOK_ADDED, d -> webhook(d, "jobDone"));
     add("a callback is added", Rule.CALLBACK_ADDED, d -> callback(d, "onDone"));
     add("a webhook takes one more answer", Rule.RECEIVER_STATUS_ADDED, d -> webhook(d, "jobDone"), d -> webhook(d, "jobDone").putObject("202"));
+    add("the release that brought a field is told otherwise", Rule.SINCE_CHANGED, d -> property(d, "Job", "summary").put("x-since", "1.2.0"),
+        d -> property(d, "Job", "summary").put("x-since", "1.1.0"));
+    add("the release that brought a parameter is told no longer", Rule.SINCE_CHANGED,
+        d -> ((ObjectNode) parameters(d, "listJobs").get(0)).put("x-since", "1.2.0"),
+        d -> ((ObjectNode) parameters(d, "listJobs").get(0)).remove("x-since"));
     add("an operation is deprecated", Rule.OPERATION_DEPRECATED, d -> operation(d, "retryJob").put("deprecated", true));
-    add("scopes come to a contract that knew none", Rule.SCOPES_INTRODUCED, d -> {
-      scopes(d, "listJobs", "read");
-      scopes(d, "retryJob", "operate");
-    });
     add("an operation needs a scope less", Rule.SCOPES_LOOSENED, d -> scopes(d, "listJobs", "read", "operate"), d -> scopes(d, "listJobs", "read"));
     add("the words of an error code are changed", Rule.DESCRIPTION_CHANGED,
         d -> ((ObjectNode) operation(d, "getJob").get("x-error-codes")).put("not_found", "Other words."));
@@ -136,7 +140,7 @@ public final class CompatibleMutations extends Mutations {
     });
     add("credentials are no longer required", Rule.SECURITY_LOOSENED, d -> d.putArray("security").addObject().putArray("bearer"),
         d -> d.remove("security"));
-    add("credentials may be sent", Rule.SECURITY_LOOSENED, d -> d.remove("security"),
+    add("credentials may be sent", Rule.SECURITY_HARMLESS, d -> d.remove("security"),
         d -> d.putArray("security").add(d.objectNode()).addObject().putArray("bearer"));
     add("a server is added", Rule.SERVER_URL_ADDED, d -> d.withArray("servers").addObject().put("url", "https://agwp.example"));
     add("a schema is added", Rule.SCHEMA_ADDED,

@@ -42,8 +42,9 @@ public record Mutation(String name, Rule rule, Consumer<ObjectNode> prepare, Con
     return Contract.of(document);
   }
 
+  /** Without the findings about the generated client, which accompany many others and have their own tests. */
   List<Change> found() {
-    return ContractDiff.between(before(), after());
+    return ContractDiff.between(before(), after()).stream().filter(change -> !RuleCasesTest.GENERATED_CLIENT.contains(change.rule())).toList();
   }
 
   @Override

@@ -24,7 +24,7 @@ final class RuleCasesTest {
       "parameters", "parameters: [FRAGMENT]",
       "operation", "FRAGMENT");
   /** These rules accompany many others and have their own tests, so a case checks them only if it lists them. */
-  private static final List<Rule> GENERATED_CLIENT =
+  static final List<Rule> GENERATED_CLIENT =
       List.of(Rule.GENERATED_SIGNATURE_CHANGED, Rule.GENERATED_TYPE_CHANGED, Rule.GENERATED_MEMBER_REMOVED);
 
   record Case(String name, JsonNode fields) {

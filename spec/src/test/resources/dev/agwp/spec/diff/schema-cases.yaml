@@ -174,3 +174,16 @@ dynamic target becomes ambiguous:
   response: "items: {$dynamicRef: '#T'}"
   components: "schemas: {A: {$dynamicAnchor: T}«¦, B: {$dynamicAnchor: T}»}"
   rules: [not-compared, schema-added]
+
+# Changes that only the generated client notices
+response enum loses a constant:
+  response: "allOf: [@State]"
+  components: "schemas: {State: {type: string, enum: [a, b«, c¦»]}}"
+  rules: [response-enum-value-removed, generated-member-removed]
+parameter gets a wider format:
+  parameters: "{in: query, name: n, schema: {type: integer, format: «int32¦int64»}}"
+  rules: [request-format-widened, generated-signature-changed]
+
+# Removed request limits, which matter to old servers
+removed request limit is still implied: {request: "type: string, format: uuid«, maxLength: 36¦»", rules: [keyword-without-effect]}
+removed request limit is not implied: {request: "type: string«, maxLength: 36¦»", rules: [request-limit-loosened]}
