@@ -143,6 +143,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.openapitools</groupId>
+      <artifactId>jackson-databind-nullable</artifactId>
+      <version>0.2.11</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>javax.annotation</groupId>
       <artifactId>javax.annotation-api</artifactId>
       <version>1.3.2</version>
@@ -194,6 +200,7 @@
             <agwp.maven>${maven.home}/bin/mvn</agwp.maven>
             <agwp.version>${project.version}</agwp.version>
             <agwp.product.version>${product.version}</agwp.product.version>
+            <openapi-generator.version>${openapi-generator.version}</openapi-generator.version>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -44,17 +44,20 @@ final class JvmApiChecker implements ApiChecker {
     if (language.equals("kotlin")) {
       ReleasedSdks.of(language);
     }
-    JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
-    options.setAccessModifier(AccessModifier.PROTECTED);
-    options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
-    List<JApiClass> classes = new JarArchiveComparator(options)
-        .compare(jars(release.folder(), release.version()), jars(Path.of(".."), System.getProperty("agwp.version")));
+    List<JApiClass> classes = compare(jars(release.folder(), release.version()), jars(Path.of(".."), System.getProperty("agwp.version")));
 
     List<JApiClass> compared = classes.stream().filter(JvmApiChecker::wasPublicApi).toList();
     if (compared.isEmpty()) {
       throw new IllegalStateException("the " + language + " SDK of " + release.version() + " has no public class");
     }
     return compared.stream().flatMap(type -> breakingChanges(type).stream()).filter(IGNORED.asMatchPredicate().negate()).toList();
+  }
+
+  static List<JApiClass> compare(List<JApiCmpArchive> before, List<JApiCmpArchive> after) {
+    JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
+    options.setAccessModifier(AccessModifier.PROTECTED);
+    options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
+    return new JarArchiveComparator(options).compare(before, after);
   }
 
   private List<JApiCmpArchive> jars(Path root, String version) {
@@ -74,7 +77,7 @@ final class JvmApiChecker implements ApiChecker {
     return behavior.getAccessModifier().getOldModifier().filter(access -> access.getLevel() < AccessModifier.PROTECTED.getLevel()).isPresent();
   }
 
-  private List<String> breakingChanges(JApiClass type) {
+  List<String> breakingChanges(JApiClass type) {
     String name = type.getFullyQualifiedName();
     List<String> changes = new ArrayList<>(describe(name, type));
     if (type.getNewClass().isEmpty()) {

@@ -19,15 +19,18 @@ final class PythonApiChecker implements ApiChecker {
   @Override
   public List<String> breakingChanges() {
     Command.installed("python3", "python3");
-    Path current = current();
+    return run("breaking_changes.py", ReleasedSdks.of(language()).target(), current());
+  }
+
+  /** Runs a script of {@code api/python} with griffe on two directories, and returns the lines that it prints. */
+  List<String> run(String script, Path before, Path after) {
     // The environment of the SDK has the libraries that the package imports.
-    String python = current.resolve(".venv/bin/python").toString();
+    String python = current().resolve(".venv/bin/python").toString();
     if (!Files.isDirectory(GRIFFE)) {
       Command.run(SCRIPTS, List.of(python, "-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--require-hashes",
           "--requirement", "requirements-lock.txt", "--target", GRIFFE.toString())).orThrow();
     }
-    ProcessBuilder compare = new ProcessBuilder(python, "-B", SCRIPTS.resolve("breaking_changes.py").toString(),
-        ReleasedSdks.of(language()).target().toString(), current.toString());
+    ProcessBuilder compare = new ProcessBuilder(python, "-B", SCRIPTS.resolve(script).toString(), before.toString(), after.toString());
     compare.environment().put("PYTHONPATH", GRIFFE.toString());
     return Command.run(compare).orThrow().lines().toList();
   }

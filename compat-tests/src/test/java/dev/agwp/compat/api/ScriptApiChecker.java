@@ -12,11 +12,15 @@ record ScriptApiChecker(String language, String tool) implements ApiChecker {
   @Override
   public List<String> breakingChanges() throws IOException {
     Command.installed(tool, tool);
+    return compare(ReleasedSdks.of(language).target(), current(), Files.createDirectories(Path.of("target/api")).resolve(language + ".out"));
+  }
+
+  /** Compares two package directories, and keeps the findings in a file. */
+  List<String> compare(Path before, Path after, Path findings) throws IOException {
     Path directory = Path.of("api", language).toAbsolutePath();
     // Only standard output has findings. Standard error has the progress of an installation.
-    Path findings = Files.createDirectories(Path.of("target/api")).resolve(language + ".out").toAbsolutePath();
-    Command.run(directory, List.of("sh", "-c", "./check \"$1\" \"$2\" > \"$0\"", findings.toString(), ReleasedSdks.of(language).target().toString(),
-        current().toString())).orThrow();
+    Command.run(directory, List.of("sh", "-c", "./check \"$1\" \"$2\" > \"$0\"", findings.toAbsolutePath().toString(), before.toString(),
+        after.toString())).orThrow();
     return Files.readAllLines(findings);
   }
 }
