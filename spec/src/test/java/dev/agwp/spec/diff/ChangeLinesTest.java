@@ -94,7 +94,9 @@ final class ChangeLinesTest {
   private static void assertMade(Change change, String said, int line, String text, Set<Integer> made) {
     List<String> lines = text.lines().toList();
     assertThat(line).isBetween(1, lines.size());
-    if (!said.isEmpty() && !made.isEmpty() && change.rule() != Rule.PARAMETER_ORDER_CHANGED) {
+    // A generated name is not in the document, so such a finding is located at its operation, schema or property.
+    boolean located = change.rule() != Rule.PARAMETER_ORDER_CHANGED && !RuleCasesTest.GENERATED_CLIENT.contains(change.rule());
+    if (!said.isEmpty() && !made.isEmpty() && located) {
       assertThat(made).as(change + " is told on " + lines.get(line - 1).strip()).contains(line);
     }
   }
