@@ -130,7 +130,7 @@ final class SwaggerInputTest {
   void a_new_required_authorization_header_is_a_break() throws IOException {
     files.writeBoth("api.yaml", HEADER + "paths: {/loan: {get: {parameters: [</{name: Authorization, in: header, type: string, required: true}>]}}}");
 
-    assertThat(files.rules()).containsExactly("parameter-required");
+    assertThat(files.rules()).containsExactly("parameter-required", "generated-signature-changed");
   }
 
   @Test
