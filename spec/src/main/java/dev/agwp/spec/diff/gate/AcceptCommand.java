@@ -18,9 +18,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The command {@code contract-diff accept}: runs the check, and records its failing changes instead of reporting them. */
 @Command(
@@ -33,13 +31,10 @@ import picocli.CommandLine.Spec;
 final class AcceptCommand extends ContractDiffCommand {
   @Option(names = "--justification", paramLabel = "TEXT",
       description = "Who is affected and why that is acceptable, in at least 20 characters. Required if a change fails.")
-  private String justification;
+  private String justification = "";
 
   @Option(names = "--expires", paramLabel = "DATE", description = "The last valid day of the new entries, such as 2027-12-31. Default: none.")
-  private String expires;
-
-  @Spec
-  private CommandSpec command;
+  private String expires = "";
 
   AcceptCommand(Path directory, InputStream standardInput) {
     super(directory, standardInput);
@@ -55,7 +50,8 @@ final class AcceptCommand extends ContractDiffCommand {
     Approvals approvals = check.approvals();
     Report report = check.report(results);
     List<Finding> failing = report.findings().stream().filter(finding -> finding.fails() && !isVersionTooLow(finding)).toList();
-    String added = failing.isEmpty() ? "" : approvals.entries(report, justification(), expiry());
+    String added = failing.isEmpty() ? ""
+        : approvals.entries(report, AcceptedBreaks.checkedJustification("--justification", justification), checkedExpiry());
     if (AcceptedBreaks.parse(added).entries().stream().anyMatch(approvals::isMerged)) {
       throw new IllegalArgumentException("the base revision has this justification for an earlier, equal change: write a new one");
     }
@@ -72,17 +68,12 @@ final class AcceptCommand extends ContractDiffCommand {
     return 0;
   }
 
-  private String justification() {
-    return AcceptedBreaks.checkedJustification("--justification", justification == null ? "" : justification);
-  }
-
-  private LocalDate expiry() {
+  private String checkedExpiry() {
     try {
-      LocalDate date = expires == null ? null : LocalDate.parse(expires);
-      if (date != null && date.isBefore(LocalDate.now(ZoneOffset.UTC))) {
+      if (!expires.isEmpty() && LocalDate.parse(expires).isBefore(LocalDate.now(ZoneOffset.UTC))) {
         throw new IllegalArgumentException("--expires " + expires + " is in the past");
       }
-      return date;
+      return expires;
     } catch (DateTimeException malformed) {
       throw new IllegalArgumentException("--expires must be a date such as 2027-12-31, got " + expires, malformed);
     }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -38,22 +39,22 @@ final class AcceptedBreaks {
    * @param number of the entry in the file, counted from 1
    * @param pointer the JSON pointer of the change in the file
    * @param document empty if the entry names none
-   * @param before as a change tells it; null in old files, which accept whatever changes there
-   * @param expires the last day on which it holds; null when it holds for ever
+   * @param before as a change tells it; absent in old files, which accept whatever changes there
+   * @param expires the last day on which it holds
    */
-  record Entry(int number, String pointer, String document, Rule rule, String place, String before, String after, VersionRange versions,
-      LocalDate expires, String justification) {
+  record Entry(int number, String pointer, String document, Rule rule, String place, Optional<String> before, Optional<String> after,
+      VersionRange versions, LocalDate expires, String justification) {
     /** Identifies an approval across revisions of the file. Omits the document, which can be added to an entry later. */
     List<Object> identity() {
-      return Arrays.asList(rule, place, before, after, versions.toString(), justification);
+      return List.of(rule, place, before, after, versions.toString(), justification);
     }
 
     boolean names(Change change) {
       // Older files know one rule for what is removed.
-      boolean sameRule = change.rule() == rule || change.rule() == Rule.OPERATION_RETIRED && rule == Rule.OPERATION_REMOVED
+      boolean sameRule = change.rule() == rule || (change.rule() == Rule.OPERATION_RETIRED && rule == Rule.OPERATION_REMOVED)
           || change.rule().earlier().orElse(null) == rule;
       return sameRule && change.place().equals(place)
-          && (before == null || matches(before, change.before()) && matches(after, change.after()));
+          && before.map(value -> matches(value, change.before())).orElse(true) && after.map(value -> matches(value, change.after())).orElse(true);
     }
 
     /** An entry can name the root file in a reference to one of its schemas, where the report has a local reference. */
@@ -66,7 +67,7 @@ final class AcceptedBreaks {
     }
 
     boolean isOver(LocalDate today) {
-      return expires != null && today.isAfter(expires);
+      return today.isAfter(expires);
     }
 
     @Override
@@ -163,8 +164,8 @@ final class AcceptedBreaks {
     return byPlace.getOrDefault(change.place(), List.of()).stream().filter(entry -> entry.names(change));
   }
 
-  private static String text(JsonNode entry, String field) {
-    return entry.has(field) ? Change.text(entry.get(field)) : null;
+  private static Optional<String> text(JsonNode entry, String field) {
+    return Optional.ofNullable(entry.get(field)).map(Change::text);
   }
 
   private static VersionRange versions(int number, String text) {
@@ -177,7 +178,7 @@ final class AcceptedBreaks {
 
   private static LocalDate date(int number, JsonNode entry) {
     try {
-      return entry.has("expires") ? LocalDate.parse(entry.get("expires").asText()) : null;
+      return entry.has("expires") ? LocalDate.parse(entry.get("expires").asText()) : LocalDate.MAX;
     } catch (DateTimeException malformed) {
       throw new IllegalArgumentException("entry " + number + ": expires must be a date such as 2027-12-31, got " + entry.get("expires"), malformed);
     }

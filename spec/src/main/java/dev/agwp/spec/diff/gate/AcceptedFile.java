@@ -41,7 +41,7 @@ final class AcceptedFile {
     Set<Integer> remaining = expected.stream().map(Entry::number).collect(Collectors.toSet());
     BitSet removed = new BitSet();
     obsolete.stream().map(entry -> remaining.contains(entry.number()) ? entry.pointer() : "/" + (entry.number() - 1)).distinct()
-        .filter(starts::containsKey).forEach(pointer -> markItem(itemStart(pointer), removed));
+        .forEach(pointer -> markItem(itemStart(pointer), removed));
     String text = IntStream.range(0, lines.size()).filter(line -> !removed.get(line)).mapToObj(lines::get).collect(Collectors.joining())
         + added.indent(starts.containsKey("/0") ? indentation(itemStart("/0")) : 0).replace("\n", newline);
     expected.addAll(AcceptedBreaks.parse(added).entries());
@@ -58,7 +58,7 @@ final class AcceptedFile {
 
   /** The dash of a sequence item can have a line of its own. */
   private int itemStart(String pointer) {
-    int line = Math.min(starts.get(pointer), lines.size() - 1);
+    int line = Math.min(starts.getOrDefault(pointer, 0), lines.size() - 1);
     return line > 0 && lines.get(line - 1).strip().equals("-") ? line - 1 : line;
   }
 

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -20,17 +21,17 @@ final class Approvals {
   private final Origin file;
   private final AcceptedBreaks accepted;
   private final boolean severalDocuments;
-  private final String reasonForAll;
+  private final Optional<String> reasonForAll;
   private final LocalDate today;
   private final List<String> documents = new ArrayList<>();
   private final Set<Entry> used = new HashSet<>();
   /** Why an entry does not accept a change that it describes. */
   private final Map<Entry, String> obstacles = new HashMap<>();
-  /** The base revision's entries by their identity; null if the run has no such revision. */
-  private Map<List<Object>, List<Entry>> baseEntries;
+  /** The base revision's entries by their identity; empty if the run has no such revision. */
+  private Map<List<Object>, List<Entry>> baseEntries = Map.of();
 
-  /** @param reasonForAll accepts every failing change; null if only the file does */
-  Approvals(Origin file, AcceptedBreaks accepted, boolean severalDocuments, String reasonForAll, LocalDate today) {
+  /** @param reasonForAll accepts every failing change */
+  Approvals(Origin file, AcceptedBreaks accepted, boolean severalDocuments, Optional<String> reasonForAll, LocalDate today) {
     this.file = file;
     this.accepted = accepted;
     this.severalDocuments = severalDocuments;
@@ -39,12 +40,12 @@ final class Approvals {
   }
 
   /** The accepted changes of one document. */
-  record Accepted(Map<Change, String> justifications, String reasonForAll) {
-    static final Accepted NONE = new Accepted(Map.of(), null);
+  record Accepted(Map<Change, String> justifications, Optional<String> reasonForAll) {
+    static final Accepted NONE = new Accepted(Map.of(), Optional.empty());
 
-    /** Why the change is allowed, or null. */
-    String reason(Change change, boolean wouldFail) {
-      return justifications.getOrDefault(change, wouldFail ? reasonForAll : null);
+    /** Why the change is allowed. */
+    Optional<String> reason(Change change, boolean wouldFail) {
+      return Optional.ofNullable(justifications.get(change)).or(() -> wouldFail ? reasonForAll : Optional.empty());
     }
   }
 
@@ -56,7 +57,7 @@ final class Approvals {
     Map<Change, String> justifications = new HashMap<>();
     for (Change change : changes) {
       List<Entry> entries = accepted.naming(change).toList();
-      List<Entry> valid = entries.stream().filter(entry -> obstacle(entry, document, before, after) == null).toList();
+      List<Entry> valid = entries.stream().filter(entry -> obstacle(entry, document, before, after).isEmpty()).toList();
       used.addAll(valid);
       if (!valid.isEmpty()) {
         justifications.put(change, valid.get(0).justification());
@@ -72,6 +73,7 @@ final class Approvals {
     return new Accepted(justifications, reasonForAll);
   }
 
+  /** Why the entry does not apply; empty if it does. */
   private String obstacle(Entry entry, String document, String before, String after) {
     if (!entry.document().isEmpty() && !entry.document().equals(document)) {
       return "is for " + entry.document() + ", so it does not accept the same change in " + (document.isEmpty() ? "an unnamed document" : document);
@@ -89,7 +91,7 @@ final class Approvals {
     if (lacksDocument(entry)) {
       return "accepts nothing, because the run has several documents: add \"document: " + document + "\" to the entry";
     }
-    return null;
+    return "";
   }
 
   private boolean lacksDocument(Entry entry) {
@@ -97,7 +99,7 @@ final class Approvals {
   }
 
   private void readBase(Origin older) {
-    if (baseEntries != null || accepted.entries().isEmpty() || !older.isOfGit() || older.isStaged() || file.isOfGit()) {
+    if (!baseEntries.isEmpty() || accepted.entries().isEmpty() || !older.isOfGit() || older.isStaged() || file.isOfGit()) {
       return;
     }
     String revision = older.name().substring(0, older.name().indexOf(':'));
@@ -112,7 +114,7 @@ final class Approvals {
 
   /** Whether the base revision's accepted file has the entry. */
   boolean isMerged(Entry entry) {
-    return baseEntries != null && baseEntries.getOrDefault(entry.identity(), List.of()).stream()
+    return baseEntries.getOrDefault(entry.identity(), List.of()).stream()
         .anyMatch(old -> old.document().isEmpty() || old.document().equals(entry.document()));
   }
 
@@ -131,7 +133,7 @@ final class Approvals {
     List<String> warnings = new ArrayList<>();
     for (Entry entry : accepted.entries()) {
       String warning = warning(entry);
-      if (warning != null) {
+      if (!warning.isEmpty()) {
         warnings.add(file + ": " + entry + " " + warning);
       }
     }
@@ -140,10 +142,10 @@ final class Approvals {
 
   private String warning(Entry entry) {
     if (used.contains(entry)) {
-      return entry.before() == null ? "accepts any change at that place: add before and after from the JSON report" : null;
+      return entry.before().isEmpty() ? "accepts any change at that place: add before and after from the JSON report" : "";
     }
     return obstacles.getOrDefault(entry,
-        isForThisRun(entry) && !isMerged(entry) ? "matches no change: remove it, or correct its place, before and after" : null);
+        isForThisRun(entry) && !isMerged(entry) ? "matches no change: remove it, or correct its place, before and after" : "");
   }
 
   /** Whether the file accepts every breaking change of a passing report, and there is one. */
@@ -154,7 +156,7 @@ final class Approvals {
   }
 
   /** Entries for the failing changes of this run; see {@link AcceptedEntries#of}. */
-  String entries(Report report, String justification, LocalDate expires) {
+  String entries(Report report, String justification, String expires) {
     return AcceptedEntries.of(report, documents.isEmpty() ? "" : documents.get(0), justification, expires);
   }
 

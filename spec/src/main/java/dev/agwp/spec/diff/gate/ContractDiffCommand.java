@@ -117,7 +117,7 @@ public class ContractDiffCommand implements Callable<Integer> {
   private Path output;
 
   @Spec
-  private CommandSpec command;
+  CommandSpec command;
 
   private final Path folder;
   private final InputStream standardInput;
@@ -336,7 +336,7 @@ public class ContractDiffCommand implements Callable<Integer> {
   int report(List<DocumentResult> results, Check check) throws IOException {
     Report report = check.report(results);
     Approvals approvals = check.approvals();
-    print(format == Format.accepted ? approvals.entries(report, "", null) : format.write(report, listAll, this::width));
+    print(format == Format.accepted ? approvals.entries(report, "", "") : format.write(report, listAll, this::width));
     check.warnings().forEach(command.commandLine().getErr()::println);
     approvals.warnings().forEach(command.commandLine().getErr()::println);
     boolean fails = report.fails();

@@ -39,7 +39,7 @@ record Gate(Set<Breaks> counts, Map<Rule, Severity> severities, Accepted accepte
       Explanation explanation = explain.apply(change);
       Severity severity = severity(change, explanation);
       boolean mayBreak = usualSeverity(change.rule()) != Severity.info;
-      String reason = mayBreak || severity == Severity.error ? accepted.reason(change, severity == Severity.error) : null;
+      String reason = mayBreak || severity == Severity.error ? accepted.reason(change, severity == Severity.error).orElse(null) : null;
       if (reason == null && mayBreak && step != null && step.tellsOfABreak()) {
         reason = "Version " + after + " allows breaking changes.";
       }

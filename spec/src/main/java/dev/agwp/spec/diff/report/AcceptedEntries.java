@@ -3,7 +3,6 @@ package dev.agwp.spec.diff.report;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.Rule;
-import java.time.LocalDate;
 import java.util.List;
 
 /** Writes the failing changes of a report as YAML for the accepted file, with one entry for each document. */
@@ -15,9 +14,9 @@ public final class AcceptedEntries {
    *
    * @param pairDocument names the document of BEFORE and AFTER; empty if unknown
    * @param justification empty to leave it for the user to fill in
-   * @param expires null for no expiry
+   * @param expires a date, or empty for no expiry
    */
-  public static String of(Report report, String pairDocument, String justification, LocalDate expires) {
+  public static String of(Report report, String pairDocument, String justification, String expires) {
     StringBuilder yaml = new StringBuilder();
     for (DocumentResult result : report.documents()) {
       List<Change> changes = result.comparison().findings().stream().filter(Finding::fails).map(Finding::change)
@@ -28,7 +27,7 @@ public final class AcceptedEntries {
       String document = result.path().isEmpty() ? pairDocument : result.path();
       yaml.append("- ").append(document.isEmpty() ? "" : "document: " + quoted(document) + "\n  ")
           .append("version: ").append(quoted(result.comparison().after()))
-          .append(expires == null ? "" : "\n  expires: " + expires)
+          .append(expires.isEmpty() ? "" : "\n  expires: " + expires)
           .append("\n  changes:");
       for (Change change : changes) {
         yaml.append("\n    - rule: ").append(change.rule().id())

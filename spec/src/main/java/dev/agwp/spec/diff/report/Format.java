@@ -25,7 +25,7 @@ public enum Format {
       case sarif -> SarifReport.of(report);
       case github -> TextReport.annotations(report);
       case junit -> JunitReport.of(report);
-      case accepted -> AcceptedEntries.of(report, "", "", null);
+      case accepted -> AcceptedEntries.of(report, "", "", "");
     };
   }
 }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The gate: a breaking change against any released contract does not land, unless it is an intended break. */
@@ -40,7 +41,7 @@ final class ReleaseGateTest {
 
     List<Change> notAccepted(List<Change> changes, String version, LocalDate today) {
       Approvals.Accepted accepted = on(today).apply(DOCUMENT, DOCUMENT, changes, "1.0.0", version);
-      return changes.stream().filter(change -> accepted.reason(change, true) == null).toList();
+      return changes.stream().filter(change -> accepted.reason(change, true).isEmpty()).toList();
     }
 
     List<String> warnings(List<Change> changes, String version, LocalDate today) {
@@ -50,7 +51,7 @@ final class ReleaseGateTest {
     }
 
     private Approvals on(LocalDate today) {
-      return new Approvals(new Origin(Path.of(""), "accepted.yaml"), AcceptedBreaks.parse(yaml), false, null, today);
+      return new Approvals(new Origin(Path.of(""), "accepted.yaml"), AcceptedBreaks.parse(yaml), false, Optional.empty(), today);
     }
   }
 
