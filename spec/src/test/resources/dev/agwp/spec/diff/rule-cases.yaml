@@ -592,7 +592,9 @@ default of a shared schema becomes a list:
 server default loses its quotes: {parameters: "{name: size, in: query, x-server-default: «'5'¦5»}", rules: []}
 quoted default changes its value: {parameters: "{name: size, in: query, schema: {default: «'5'¦6»}}", rules: [default-changed]}
 path parameter cannot be empty: {parameters: "{name: id, in: path, schema: {type: string«¦, minLength: 1»}}", rules: [keyword-without-effect]}
-path parameter needs two characters: {parameters: "{name: id, in: path, schema: {type: string«¦, minLength: 2»}}", rules: [request-limit-tightened]}
+path parameter needs two characters:
+  parameters: "{name: id, in: path, schema: {type: string«¦, minLength: 2»}}"
+  rules: [request-limit-tightened]
 query parameter can be empty: {parameters: "{name: id, in: query, schema: {type: string«¦, minLength: 1»}}", rules: [request-limit-tightened]}
 required exploded list cannot be empty:
   parameters: "{name: ids, in: query, required: true, schema: {type: array«¦, minItems: 1»}}"

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.agwp.spec.Trees;
 import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.Rule;
+import dev.agwp.spec.diff.Stability;
 import dev.agwp.spec.diff.source.PlaceFinder.Found;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ final class KeywordFinder {
       Line.of("^deprecation-", "x-deprecated-since"),
       Line.of("^sunset-", "x-sunset", "x-deprecated-since"),
       Line.of("^since-", "x-since"),
-      Line.of("^stability-", "x-stability-level", "x-stability", "x-maturity", "x-beta"),
+      new Line(Pattern.compile("^stability-"), Stability.EXTENSIONS),
       Line.of("^generated-signature-", "parameters", "requestBody", "responses"),
       Line.of("^generated-type-", "type", "format", "$ref", "items", "enum", "uniqueItems"),
       Line.of("^generated-member-", "enum", "properties", "oneOf", "anyOf"),
