@@ -48,6 +48,9 @@ stability-raised: {operation: "x-stability-level: «beta¦stable»"}
 security-tightened: {operation: "«¦security: [{key: []}]»", schemes: "key: {type: apiKey, in: header, name: Key}"}
 security-loosened: {operation: "«security: [{key: []}]¦»", schemes: "key: {type: apiKey, in: header, name: Key}"}
 security-scheme-renamed: {operation: "security: [{«key¦token»: []}]", schemes: "«key¦token»: {type: apiKey, in: header, name: Key}"}
+security-harmless:
+  operation: "«parameters: [{name: token, REQUIRED}]¦security: [{key: []}]»"
+  schemes: "key: {type: apiKey, in: query, name: token}"
 scopes-introduced: {operation: "«¦x-scopes: [write]»"}
 scopes-tightened: {operation: "x-scopes: [write«¦, admin»]"}
 scopes-loosened: {operation: "x-scopes: [write«, admin¦»]"}
