@@ -47,6 +47,7 @@ final class GateDefaultsTest {
     files.write("accepted.yaml", run("--format=accepted").output().replace("justification:", "justification: This file never changes."));
 
     assertThat(run("--accepted=accepted.yaml").status()).isZero();
+    assertThat(run("--accepted=accepted.yaml").output()).contains("Accepted: This file never changes.");
   }
 
   @Test
