@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The old document of a comparison. It may be invalid, because the new document may be its repair. A mistake in the setup is not a repair: it would
@@ -16,29 +17,32 @@ import java.util.Optional;
 final class BaseDocument {
   private final Origin origin;
   private final List<String> unreadableFiles = new ArrayList<>();
-  private Input input;
-  private IllegalArgumentException failure;
+  /** Throws the error if the document could not be parsed. */
+  private final Supplier<Input> input;
 
   /** @throws IllegalArgumentException if the file cannot be read, or is something else than a document, such as an error page or an LFS pointer */
   BaseDocument(Origin origin, InputStream standardInput, LeftOut without) {
     this.origin = origin;
-    String text = origin.read(standardInput);
+    input = parse(origin.read(standardInput), without);
+  }
+
+  private Supplier<Input> parse(String text, LeftOut without) {
     try {
-      input = new Input(origin, text, without, unreadableFiles::add);
+      Input parsed = new Input(origin, text, without, unreadableFiles::add);
+      return () -> parsed;
     } catch (IllegalArgumentException invalid) {
       if (!RootDocument.isDeclaredIn(text) && !(text.isBlank() && origin.isOfGit())) {
         throw invalid;
       }
-      failure = invalid;
+      return () -> {
+        throw invalid;
+      };
     }
   }
 
   /** @throws IllegalArgumentException if the document or a referenced file could not be parsed */
   Input input() {
-    if (failure != null) {
-      throw failure;
-    }
-    return input;
+    return input.get();
   }
 
   /** Why the document is invalid; empty if it is valid. */
@@ -53,24 +57,25 @@ final class BaseDocument {
 
   /** Throws the parse error if a missing file is part of the setup: a copy is incomplete, or the file is generated or in a submodule. */
   void requireRepairableBy(Input newer) {
-    if (failure != null
-        && unreadableFiles.stream().anyMatch(path -> !origin.isOfGit() || (newer.refersTo(path) && !newer.origin().sibling(path).isInGit()))) {
-      throw failure;
+    if (unreadableFiles.stream().anyMatch(path -> !origin.isOfGit() || (newer.refersTo(path) && !newer.origin().sibling(path).isInGit()))) {
+      input();
     }
   }
 
   /** Replaces each dangling reference with what the new document has in its place. Empty if that does not make the document valid. */
   Optional<Input> completedFrom(Input newer, Policy policy) {
-    if (failure != null) {
+    ObjectNode old;
+    try {
+      old = input().contract().document();
+    } catch (IllegalArgumentException unparsable) {
       return Optional.empty();
     }
-    ObjectNode old = input.contract().document();
     ObjectNode now = newer.contract().document();
     replaceDanglingReferences(old, now);
     // The replacements may refer to components and files that only the new document has.
     addMissing(old, now, "components");
     addMissing(old, now, "x-files");
-    return problem(policy).isEmpty() ? Optional.of(input) : Optional.empty();
+    return problem(policy).isEmpty() ? Optional.of(input()) : Optional.empty();
   }
 
   private static void replaceDanglingReferences(JsonNode old, JsonNode now) {

@@ -19,13 +19,13 @@ record Gap(Change change, Lines lines, Explanation explanation) {
 
   /** Both documents read the same version of these files. A description cannot hide a break. */
   static List<Gap> ofSharedFiles(Input older, Input newer) {
-    return older.sharedWith(newer).stream().map(file -> Path.of(file.name()).normalize().toString())
-        .filter(PROSE_FILE.asMatchPredicate().negate()).distinct().map(Gap::ofSharedFile).toList();
+    return older.sharedWith(newer).stream().map(Origin::name).filter(PROSE_FILE.asMatchPredicate().negate()).map(Gap::ofSharedFile).toList();
   }
 
   private static Gap ofSharedFile(String file) {
     String advice = "Specify BEFORE as REVISION:FILE, or give it its own copy of the referenced files.";
-    return of(file, new Change(Rule.NOT_COMPARED, file, "shared", "shared", advice), "Could not compare `" + file + "`, which both documents share.");
+    String path = Path.of(file).normalize().toString();
+    return of(file, new Change(Rule.NOT_COMPARED, path, "shared", "shared", advice), "Could not compare `" + path + "`, which both documents share.");
   }
 
   static Gap ofInvalidBase(Input newer, String problem) {

@@ -120,7 +120,7 @@ final class Input {
   Comparison comparedTo(Input newer, List<Finding> findings) {
     Map<String, List<String>> lines = new HashMap<>();
     return new Comparison(newer.title(), contract.version(), newer.contract.version(), findings,
-        file -> lines.computeIfAbsent(file, name -> texts.getOrDefault(name, newer.texts.get(name)).lines().toList()));
+        file -> lines.computeIfAbsent(file, name -> texts.getOrDefault(name, newer.texts.getOrDefault(name, "")).lines().toList()));
   }
 
   List<Change> changesTo(Input newer, Policy policy) {

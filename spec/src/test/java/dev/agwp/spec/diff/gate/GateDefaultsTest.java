@@ -37,6 +37,7 @@ final class GateDefaultsTest {
 
     assertThat(run(option).status()).isOne();
     assertThat(run(option).output()).contains("error [not-compared]", "Could not compare `book.yaml`, which both documents share.");
+    assertThat(run(option, "--format=html").output()).contains("type: object");
     assertThat(run(option, "--severity=not-compared=warning").status()).isZero();
   }
 

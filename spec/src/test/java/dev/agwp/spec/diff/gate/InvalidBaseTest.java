@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -57,9 +58,9 @@ final class InvalidBaseTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"schemas/Book'>schemas/Bok'", "    Book: {type: object}>    {}"})
-  void rest_of_a_base_with_a_dangling_reference_is_compared(String edit) throws IOException {
-    files.write("old/api.yaml", API.replace(edit.split(">")[0], edit.split(">")[1]));
+  @CsvSource({"schemas/Book, schemas/Bok", "'Book: {type: object}', {}"})
+  void rest_of_a_base_with_a_dangling_reference_is_compared(String valid, String invalid) throws IOException {
+    files.write("old/api.yaml", API.replace(valid, invalid));
     assertThat(run("--all").status()).isZero();
     assertThat(run("--all").output()).contains("warning [not-compared]", "dangling references");
 
