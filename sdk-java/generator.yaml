@@ -20,6 +20,9 @@ importMappings:
 # AgwpClient.claimJob returns only the jobs, and Java cannot overload by return type.
 operationIdNameMappings:
   claimJob: claimJobWith
+# Only a webhook receiver reads this schema, so the SDK has no type for it.
+schemaMappings:
+  WebhookDelivery: Object
 files:
   operations.mustache:
     folder: java/dev/agwp/sdk

@@ -46,7 +46,8 @@ info:
 
     **Errors.** An error is a `Problem` (RFC 9457, `application/problem+json`), or an `Error` message if the response format is Protobuf.
     Branch on `code`, and on `reason` when it is present. A request that cannot be parsed (a body over 4 MiB, excessive
-    nesting, duplicate JSON keys, bytes after the JSON value, invalid UTF-8) is rejected as a whole and changes nothing.
+    nesting, duplicate JSON keys, bytes after the JSON value, invalid UTF-8) is rejected as a whole and changes nothing. Each operation
+    lists the statuses of its `x-error-codes`. Its `default` response covers the errors that any call can return, such as 429 and 503.
 
     **Authentication.** A server that requires credentials accepts `Authorization: Bearer <token>`, and the token alone
     determines the principal. A credential has scopes: `enqueue`, `work`, `read` and `operate`. Each operation lists its required scope in
@@ -176,6 +177,16 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/Job'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '413':
+          $ref: '#/components/responses/PayloadTooLarge'
         default:
           $ref: '#/components/responses/Problem'
     get:
@@ -414,6 +425,12 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/ListJobsResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -461,6 +478,16 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/EnqueueJobsResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '413':
+          $ref: '#/components/responses/PayloadTooLarge'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -511,6 +538,12 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/ClaimJobResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -544,6 +577,12 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/JobResults'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -579,6 +618,14 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/JobResults'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '413':
+          $ref: '#/components/responses/PayloadTooLarge'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -612,6 +659,12 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/JobResults'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -647,6 +700,16 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/Job'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -683,6 +746,16 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/Job'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '409':
+          $ref: '#/components/responses/Conflict'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -726,6 +799,18 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/Job'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '413':
+          $ref: '#/components/responses/PayloadTooLarge'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -760,6 +845,16 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/Job'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '409':
+          $ref: '#/components/responses/Conflict'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -794,6 +889,16 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/Job'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '409':
+          $ref: '#/components/responses/Conflict'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -819,6 +924,16 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/Job'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '409':
+          $ref: '#/components/responses/Conflict'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -847,6 +962,16 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/Job'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '409':
+          $ref: '#/components/responses/Conflict'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -888,6 +1013,16 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/Job'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '409':
+          $ref: '#/components/responses/Conflict'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -941,6 +1076,14 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/ListJobsResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -994,6 +1137,14 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/ListJobsResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -1044,6 +1195,16 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/SaveStepResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '413':
+          $ref: '#/components/responses/PayloadTooLarge'
         default:
           $ref: '#/components/responses/Problem'
     get:
@@ -1091,6 +1252,14 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/ListJobStepsResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -1137,6 +1306,14 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/FindStepResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -1187,6 +1364,18 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/AppendJobLogResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '413':
+          $ref: '#/components/responses/PayloadTooLarge'
         default:
           $ref: '#/components/responses/Problem'
     get:
@@ -1255,6 +1444,16 @@ paths:
             text/plain:
               schema:
                 type: string
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -1306,6 +1505,16 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/AppendJobArtifactResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '413':
+          $ref: '#/components/responses/PayloadTooLarge'
         default:
           $ref: '#/components/responses/Problem'
     get:
@@ -1353,6 +1562,14 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/ListJobArtifactsResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -1405,6 +1622,14 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/ArtifactChunk'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -1450,6 +1675,14 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/DependencyArtifacts'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -1492,6 +1725,14 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/ArtifactChunk'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -1522,6 +1763,14 @@ paths:
               schema:
                 type: string
                 format: binary
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -1568,6 +1817,14 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/FindReusableResultsResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '413':
+          $ref: '#/components/responses/PayloadTooLarge'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -1614,6 +1871,16 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/CreateGateResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '413':
+          $ref: '#/components/responses/PayloadTooLarge'
         default:
           $ref: '#/components/responses/Problem'
     get:
@@ -1707,6 +1974,12 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/ListGatesResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -1740,6 +2013,14 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/Gate'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -1787,6 +2068,12 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/ListQueuesResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -1809,6 +2096,14 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/Queue'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
         default:
           $ref: '#/components/responses/Problem'
     patch:
@@ -1845,6 +2140,16 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/Queue'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '409':
+          $ref: '#/components/responses/Conflict'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -1896,6 +2201,12 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/QueueHistory'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -1955,6 +2266,12 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/ListWorkersResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -1996,6 +2313,12 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/ReportToolchainResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -2224,6 +2547,12 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/CountJobsResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -2262,6 +2591,14 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/JobChange'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '409':
+          $ref: '#/components/responses/Conflict'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -2284,6 +2621,14 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/JobChange'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -2307,6 +2652,14 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/JobChange'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -2354,6 +2707,12 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/ListSchedulesResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -2375,6 +2734,14 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/Schedule'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
         default:
           $ref: '#/components/responses/Problem'
     patch:
@@ -2408,6 +2775,14 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/Schedule'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '413':
+          $ref: '#/components/responses/PayloadTooLarge'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -2455,6 +2830,16 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/Job'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '409':
+          $ref: '#/components/responses/Conflict'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -2477,6 +2862,14 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/Schedule'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -2574,6 +2967,16 @@ paths:
             text/event-stream:
               schema:
                 type: string
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -2623,6 +3026,12 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/ListWebhooksResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -2644,6 +3053,14 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/Webhook'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
         default:
           $ref: '#/components/responses/Problem'
     patch:
@@ -2679,8 +3096,73 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/Webhook'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
         default:
           $ref: '#/components/responses/Problem'
+      callbacks:
+        delivery:
+          '{$request.body#/url}':
+            post:
+              operationId: receiveWebhookDelivery
+              x-since: 1.7.0
+              summary: Receive an event
+              description: |
+                The server sends each selected event to the webhook's `url`, in order, one at a time and at least once. Verify the signature
+                with a [Standard Webhooks](https://www.standardwebhooks.com) library, and deduplicate by `webhook-id`.
+
+                Respond within the server's timeout, 10 seconds by default, with at most 64 KiB. The server ignores the response body.
+              security: []
+              parameters:
+                - name: webhook-id
+                  in: header
+                  required: true
+                  description: Identifies the event. Every delivery of an event has the same ID, including retries and replays.
+                  schema:
+                    type: string
+                  example: evt_60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752
+                - name: webhook-timestamp
+                  in: header
+                  required: true
+                  description: When this delivery was sent, in seconds since the Unix epoch, by the database clock.
+                  schema:
+                    type: integer
+                    format: int64
+                  example: 1796119201
+                - name: webhook-signature
+                  in: header
+                  required: true
+                  description: |
+                    `v1,` followed by the base64 HMAC-SHA256 of `<webhook-id>.<webhook-timestamp>.<body>`. The key is the base64-decoded part
+                    of the secret after `whsec_`. For 24 hours after a rotation, a space and a signature with the previous secret follow.
+                  schema:
+                    type: string
+                  example: v1,K5oZfzN95Z9UVu1EsfQmfVNQhnkZ2pj9o9NDN/H/pI4=
+              requestBody:
+                required: true
+                content:
+                  application/json:
+                    schema:
+                      $ref: '#/components/schemas/WebhookDelivery'
+              responses:
+                '2XX':
+                  description: The event is delivered, and the server continues with the next event.
+                '410':
+                  description: The server pauses the webhook. When the webhook is resumed, the server sends this event again.
+                default:
+                  description: |
+                    The delivery failed, and later events wait. The server retries after one second and doubles the delay up to an hour. Redirects
+                    are not followed.
+                  headers:
+                    Retry-After:
+                      description: Extends the delay before the retry to at most an hour. The value is a number of seconds or an HTTP date.
+                      schema:
+                        type: string
+                      example: '120'
 
   /v1/webhooks/{webhook}/remove:
     post:
@@ -2701,6 +3183,14 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/Webhook'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -2759,6 +3249,12 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/ListAuditEventsResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -2790,6 +3286,14 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/AuditHead'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '503':
+          $ref: '#/components/responses/ServiceUnavailable'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -2820,6 +3324,12 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/Permissions'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -2887,6 +3397,18 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/Lease'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '503':
+          $ref: '#/components/responses/ServiceUnavailable'
         default:
           $ref: '#/components/responses/Problem'
     get:
@@ -2944,6 +3466,12 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/ListLeasesResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -2979,6 +3507,16 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/Lease'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '409':
+          $ref: '#/components/responses/Conflict'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -3013,6 +3551,16 @@ paths:
       responses:
         '200':
           $ref: '#/components/responses/Lease'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '409':
+          $ref: '#/components/responses/Conflict'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -3083,6 +3631,16 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/Integration'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '413':
+          $ref: '#/components/responses/PayloadTooLarge'
         default:
           $ref: '#/components/responses/Problem'
     get:
@@ -3140,6 +3698,12 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/ListIntegrationsResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -3171,6 +3735,14 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/Integration'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -3397,6 +3969,166 @@ components:
         application/x-protobuf:
           schema:
             $ref: '#/components/schemas/Lease'
+    BadRequest:
+      description: The request is invalid, with the code `invalid_argument`. `errors` lists the invalid fields, if any.
+      headers:
+        X-Request-Id:
+          $ref: '#/components/headers/X-Request-Id'
+        Agwp-Ignored-Fields:
+          $ref: '#/components/headers/Agwp-Ignored-Fields'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+        application/x-protobuf:
+          schema:
+            $ref: '#/components/schemas/Error'
+    Unauthorized:
+      description: The credential is missing or invalid, with the code `unauthenticated`.
+      headers:
+        X-Request-Id:
+          $ref: '#/components/headers/X-Request-Id'
+        Agwp-Ignored-Fields:
+          $ref: '#/components/headers/Agwp-Ignored-Fields'
+        WWW-Authenticate:
+          $ref: '#/components/headers/WWW-Authenticate'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+          example:
+            type: urn:agwp:problem:unauthenticated
+            title: Unauthenticated
+            status: 401
+            detail: a bearer token is required
+            code: unauthenticated
+        application/x-protobuf:
+          schema:
+            $ref: '#/components/schemas/Error'
+    Forbidden:
+      description: The caller is not allowed to make this call, with the code `permission_denied`.
+      headers:
+        X-Request-Id:
+          $ref: '#/components/headers/X-Request-Id'
+        Agwp-Ignored-Fields:
+          $ref: '#/components/headers/Agwp-Ignored-Fields'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+          example:
+            type: urn:agwp:problem:permission_denied
+            title: Permission denied
+            status: 403
+            detail: the credential lacks the required scope
+            code: permission_denied
+        application/x-protobuf:
+          schema:
+            $ref: '#/components/schemas/Error'
+    NotFound:
+      description: The resource does not exist or is not available to the caller, with the code `not_found`.
+      headers:
+        X-Request-Id:
+          $ref: '#/components/headers/X-Request-Id'
+        Agwp-Ignored-Fields:
+          $ref: '#/components/headers/Agwp-Ignored-Fields'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+          example:
+            type: urn:agwp:problem:not_found
+            title: Not found
+            status: 404
+            detail: the resource does not exist
+            code: not_found
+        application/x-protobuf:
+          schema:
+            $ref: '#/components/schemas/Error'
+    Conflict:
+      description: The call conflicts with the current state, with the code `already_exists` or `failed_precondition`.
+      headers:
+        X-Request-Id:
+          $ref: '#/components/headers/X-Request-Id'
+        Agwp-Ignored-Fields:
+          $ref: '#/components/headers/Agwp-Ignored-Fields'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+          example:
+            type: urn:agwp:problem:failed_precondition
+            title: Failed precondition
+            status: 409
+            detail: the current state does not allow this call
+            code: failed_precondition
+        application/x-protobuf:
+          schema:
+            $ref: '#/components/schemas/Error'
+    PayloadTooLarge:
+      description: The body or one of its fields exceeds a size limit, with the code `payload_too_large`.
+      headers:
+        X-Request-Id:
+          $ref: '#/components/headers/X-Request-Id'
+        Agwp-Ignored-Fields:
+          $ref: '#/components/headers/Agwp-Ignored-Fields'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+          example:
+            type: urn:agwp:problem:payload_too_large
+            title: Payload too large
+            status: 413
+            detail: the request body exceeds 4 MiB
+            code: payload_too_large
+        application/x-protobuf:
+          schema:
+            $ref: '#/components/schemas/Error'
+    TooManyRequests:
+      description: A limit on requests or waiting calls is reached, with the code `resource_exhausted`.
+      headers:
+        X-Request-Id:
+          $ref: '#/components/headers/X-Request-Id'
+        Agwp-Ignored-Fields:
+          $ref: '#/components/headers/Agwp-Ignored-Fields'
+        Retry-After:
+          $ref: '#/components/headers/Retry-After'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+          example:
+            type: urn:agwp:problem:resource_exhausted
+            title: Resource exhausted
+            status: 429
+            detail: too many calls are waiting
+            code: resource_exhausted
+        application/x-protobuf:
+          schema:
+            $ref: '#/components/schemas/Error'
+    ServiceUnavailable:
+      description: The server cannot serve the call now, with the code `unavailable`. The call may or may not have been applied.
+      headers:
+        X-Request-Id:
+          $ref: '#/components/headers/X-Request-Id'
+        Agwp-Ignored-Fields:
+          $ref: '#/components/headers/Agwp-Ignored-Fields'
+        Retry-After:
+          $ref: '#/components/headers/Retry-After'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+          example:
+            type: urn:agwp:problem:unavailable
+            title: Unavailable
+            status: 503
+            detail: the server is stopping
+            code: unavailable
+        application/x-protobuf:
+          schema:
+            $ref: '#/components/schemas/Error'
     Problem:
       description: |
         The call was rejected and changed nothing. `code` is one of `invalid_argument` (400), `unauthenticated` (401),
@@ -7379,6 +8111,44 @@ components:
         after: 42
         failures: 0
 
+    WebhookDelivery:
+      type: object
+      additionalProperties: true
+      description: The body that the server posts to a webhook's URL.
+      required: [type, timestamp, data]
+      x-json-only: true
+      properties:
+        type:
+          type: string
+          description: The same value as `data.kind`.
+          x-since: 1.7.0
+        timestamp:
+          type: string
+          format: date-time
+          description: When the change was made, the same value as `data.at`.
+          x-since: 1.7.0
+        data:
+          allOf:
+            - $ref: '#/components/schemas/AuditEvent'
+          description: The event, as the audit log returns it.
+          x-since: 1.7.0
+      example:
+        type: job_completed
+        timestamp: '2026-12-01T10:00:00.123Z'
+        data:
+          seq: 42
+          kind: job_completed
+          at: '2026-12-01T10:00:00.123Z'
+          principal: local
+          worker: w1
+          queue: validate
+          job_id: 019aeb3c-5a40-7c3e-9f0b-2f6b8f1d3c55
+          attempts: 1
+          outcome: passed
+          preimage: AQEABmHVjQ==
+          leaf_hash: sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+          chain_hash: sha256:60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752
+
     UpdateWebhookRequest:
       type: object
       description: The webhook settings to update. Omitted fields are unchanged.
@@ -7394,6 +8164,7 @@ components:
           x-since: 1.7.0
         secret:
           type: string
+          format: password
           minLength: 1
           maxLength: 256
           description: |

@@ -23,6 +23,9 @@ operationIdNameMappings:
   heartbeatJobs: HeartbeatJobsWith
   completeJobs: CompleteJobsWith
   failJobs: FailJobsWith
+# Only a webhook receiver reads this schema, so the SDK has no type for it.
+schemaMappings:
+  WebhookDelivery: Object
 files:
   operations.mustache:
     destinationFilename: operations.go

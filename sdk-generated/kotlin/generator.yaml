@@ -10,6 +10,9 @@ additionalProperties:
 # The class answers extend, since they say additionalProperties: true in the contract. It would be HashMap, which Jackson fills instead of the fields.
 instantiationTypes:
   map: dev.agwp.kotlin.Message
+# Only a webhook receiver reads this schema, so the SDK has no type for it.
+schemaMappings:
+  WebhookDelivery: Object
 files:
   operations.mustache:
     folder: src/main/kotlin/dev/agwp/kotlin

@@ -15,6 +15,8 @@ schemaMappings:
   FieldError: FieldError
   JobResult: JobResult
   JobResults: JobResults
+  # Only a webhook receiver reads this schema, so the SDK has no type for it.
+  WebhookDelivery: Object
 files:
   messages.mustache:
     folder: agwp/_generated

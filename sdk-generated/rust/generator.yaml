@@ -7,6 +7,8 @@ additionalProperties:
 # Written by hand: what refuses a call is the same within an answer for many.
 schemaMappings:
   Error: Refusal
+  # Only a webhook receiver reads this schema, so the SDK has no type for it.
+  WebhookDelivery: Object
 typeMappings:
   Error: Refusal
 files:

@@ -7,6 +7,9 @@ additionalProperties:
   useSingleRequestParameter: true
   stringEnums: false
   enumUnknownDefaultCase: false
+# Only a webhook receiver reads this schema, so the SDK has no type for it.
+schemaMappings:
+  WebhookDelivery: Object
 files:
   operations.mustache:
     folder: src

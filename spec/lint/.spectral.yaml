@@ -5,6 +5,7 @@ functions:
   - both-formats
   - described
   - enum-numbers
+  - error-responses
   - field-numbers
   - known-error-codes
   - limits-described
@@ -252,7 +253,7 @@ rules:
     severity: error
     given:
       - "$.paths[*][*].requestBody.content"
-      - "$.paths[*][*].responses[?(@property !== 'default')].content"
+      - "$.paths[*][*].responses[?(@property.match(/^2/))].content"
     then:
       function: both-formats
       functionOptions: {json: application/json}
@@ -283,6 +284,33 @@ rules:
     given: "#Operations"
     then:
       function: known-error-codes
+  error-responses-match-codes:
+    description: Stock tools read the statuses in responses, not x-error-codes, so the two must agree.
+    message: "List exactly the shared responses of the operation's x-error-codes: {{error}}."
+    severity: error
+    resolved: false
+    given: "#Operations"
+    then:
+      function: error-responses
+      functionOptions:
+        invalid_argument: [400, BadRequest]
+        unauthenticated: [401, Unauthorized]
+        permission_denied: [403, Forbidden]
+        not_found: [404, NotFound]
+        already_exists: [409, Conflict]
+        failed_precondition: [409, Conflict]
+        payload_too_large: [413, PayloadTooLarge]
+        resource_exhausted: [429, TooManyRequests]
+        unavailable: [503, ServiceUnavailable]
+  error-responses-are-problems:
+    description: A client reads every error with the same type, in both formats.
+    message: "Offer application/problem+json, then application/x-protobuf: {{error}}."
+    severity: error
+    given: "$.paths[*][*].responses[?(@property.match(/^[45]/))]"
+    then:
+      field: content
+      function: both-formats
+      functionOptions: {json: application/problem+json}
   operations-name-their-scope:
     description: The server lets nobody do what names no scope (adr/0017), and a caller must know what credential to ask for.
     message: "Say x-scopes, one of [enqueue], [work], [read] and [operate]: {{error}}."

@@ -220,7 +220,7 @@ public final class WireSchema {
       case "integer int64" -> Type.TYPE_INT64;
       case "boolean " -> Type.TYPE_BOOL;
       case "number double" -> Type.TYPE_DOUBLE;
-      case "string " -> Type.TYPE_STRING;
+      case "string ", "string password" -> Type.TYPE_STRING;
       default -> throw new IllegalArgumentException(place + " has a type without a Protobuf form: " + type + " " + format + wanted);
     };
   }

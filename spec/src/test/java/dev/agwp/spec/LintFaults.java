@@ -150,6 +150,14 @@ final class LintFaults {
     at("error-codes-are-known", "/paths/~1v1~1jobs~1{job_id}~1complete/post",
         operation -> ((ObjectNode) operation.get("x-error-codes")).put("teapot", "I am a teapot."));
     at("error-codes-are-known", "/paths/~1v1~1jobs~1{job_id}~1attestation/get", operation -> operation.remove("x-error-codes"));
+    at("error-responses-match-codes", "/paths/~1v1~1webhooks/get", operation -> operation.withObjectProperty("responses").remove("403"));
+    at("error-responses-match-codes", "/paths/~1v1~1webhooks~1{webhook}/get",
+        operation -> operation.withObjectProperty("x-error-codes").remove("not_found"));
+    at("error-responses-match-codes", "/paths/~1v1~1webhooks~1{webhook}/patch",
+        operation -> operation.withObject("/responses/403").put("$ref", "#/components/responses/NotFound"));
+    at("error-responses-match-codes", "/paths/~1v1~1webhooks~1{webhook}~1remove/post",
+        operation -> operation.withObjectProperty("x-error-codes").put("internal", "The server has a bug."));
+    at("error-responses-are-problems", "/components/responses/Conflict/content", content -> content.remove("application/x-protobuf"));
     at("operations-name-their-scope", "/paths/~1v1~1jobs~1fail/post", operation -> operation.remove("x-scopes"));
     at("operations-name-their-scope", "/paths/~1v1~1jobs~1heartbeat/post", operation -> operation.putArray("x-scopes").add("admin"));
   }

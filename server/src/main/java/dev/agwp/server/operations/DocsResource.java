@@ -1,7 +1,12 @@
 package dev.agwp.server.operations;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.caller.OpenToEveryone;
+import dev.agwp.server.problem.ErrorCode;
 import dev.agwp.server.request.RequestContext;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.ProtoWriter;
@@ -14,6 +19,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Map;
 
 /** /openapi.yaml, the contract as it is; /agwp.proto, its messages for Protobuf; and /docs, a browsable reference of it. */
@@ -71,7 +77,7 @@ public final class DocsResource {
 
   /**
    * The contract as /docs displays it. This server is the only one listed, so that "Try it out" calls it. The long description is collapsed, so that
-   * the operations start on the first screen.
+   * the operations start on the first screen. Each operation shows its scopes and the causes of its errors.
    */
   @GET
   @Path("docs/openapi.json")
@@ -82,8 +88,20 @@ public final class DocsResource {
       here.putArray("servers").addObject().put("url", "/");
       ObjectNode info = (ObjectNode) here.get("info");
       info.put("description", INTRODUCTION + info.get("description").asText() + "\n</details>");
+      here.get("paths").forEach(path -> path.forEach(operation -> showExtensions((ObjectNode) operation)));
       return here.toString().getBytes(StandardCharsets.UTF_8);
     });
+  }
+
+  /** Copies {@code x-scopes} and {@code x-error-codes} into descriptions, because Swagger UI does not display extensions. */
+  private static void showExtensions(ObjectNode operation) {
+    String scopes = operation.get("x-scopes").valueStream().map(scope -> "`" + scope.asText() + "`").collect(joining(", "));
+    operation.put("description", "**Required scope:** " + scopes + "\n\n" + operation.get("description").asText());
+    Map<Integer, String> causes = operation.get("x-error-codes").propertyStream().collect(groupingBy(
+        error -> ErrorCode.valueOf(error.getKey().toUpperCase(Locale.ROOT)).status(),
+        mapping(error -> "`" + error.getKey() + "`: " + error.getValue().asText().strip(), joining("\n\n"))));
+    // To keep the list short, only the default response displays the body and the headers of an error.
+    causes.forEach((status, text) -> operation.withObjectProperty("responses").putObject(status.toString()).put("description", text));
   }
 
   @GET

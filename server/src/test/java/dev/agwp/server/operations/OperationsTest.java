@@ -275,6 +275,23 @@ final class OperationsTest {
   }
 
   @Test
+  void the_reference_shows_the_scopes_and_error_causes_of_each_operation() {
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      JsonNode paths = database.serve().get("/docs/openapi.json").json().get("paths");
+
+      assertThat(Contract.load().operations()).allSatisfy(operation -> {
+        JsonNode shown = paths.get(operation.path()).get(operation.method());
+        assertThat(shown.get("description").asText()).startsWith("**Required scope:** `" + operation.node().at("/x-scopes/0").asText() + "`")
+            .endsWith(operation.node().get("description").asText());
+        // The page derives these statuses from the server's ErrorCode, so a wrong status in the contract adds one.
+        assertThat(shown.get("responses").fieldNames()).toIterable().containsExactlyElementsOf(operation.node().get("responses")::fieldNames);
+      });
+      assertThat(paths.at("/~1v1~1jobs/post/responses/409/description").asText())
+          .contains("`already_exists`: A `request_id` was used", "`failed_precondition`: A `sequence_version` is outdated");
+    }
+  }
+
+  @Test
   void what_stands_beside_the_contract_answers_whatever_is_accepted_and_head() {
     try (TestDatabase database = TestDatabase.sqlite()) {
       Api api = database.serve();

@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /** Holds every answer that a test gets against the contract, so that each HTTP test is a test of the contract too. */
-final class ContractCheck {
+public final class ContractCheck {
   private static final Contract CONTRACT = Contract.load();
   private static final Transcoder TRANSCODER = new Transcoder(WireSchema.of(CONTRACT));
   private static final String DOCUMENT = "https://agwp.dev/openapi.json";
@@ -83,10 +83,15 @@ final class ContractCheck {
     if (content.isMissingNode()) {
       return "it has no such Content-Type: " + type;
     }
-    List<Error> errors = BY_REFERENCE.computeIfAbsent(content.at("/schema/$ref").textValue(),
-        reference -> SCHEMAS.getSchema(SchemaLocation.of(DOCUMENT + reference)))
-        .validate(new String(answer.body(), StandardCharsets.UTF_8), InputFormat.JSON);
+    List<Error> errors = violations(content, new String(answer.body(), StandardCharsets.UTF_8));
     return errors.isEmpty() ? null : errors.toString();
+  }
+
+  /** Validates a JSON body against the schema that a media type of the contract refers to. */
+  public static List<Error> violations(JsonNode mediaType, String body) {
+    return BY_REFERENCE
+        .computeIfAbsent(mediaType.at("/schema/$ref").textValue(), reference -> SCHEMAS.getSchema(SchemaLocation.of(DOCUMENT + reference)))
+        .validate(body, InputFormat.JSON);
   }
 
   private static JsonNode followed(JsonNode node) {

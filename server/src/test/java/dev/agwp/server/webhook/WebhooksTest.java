@@ -10,11 +10,14 @@ import com.standardwebhooks.exceptions.WebhookVerificationException;
 import com.sun.net.httpserver.HttpServer;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
+import dev.agwp.server.http.message.Json;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
+import dev.agwp.server.testing.ContractCheck;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Webhooks;
+import dev.agwp.spec.Contract;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Scanner;
@@ -101,6 +105,31 @@ final class WebhooksTest {
     verify(next, 2);
     verify(Webhooks.SECRET, 2);
     assertThat(api.get("/v1/audit/events").text()).contains("host=127.0.0.1").doesNotContain("whsec_", "key=1");
+  }
+
+  @Test
+  void a_delivery_matches_the_callback_in_the_contract() throws IOException {
+    Contract contract = Contract.load();
+    JsonNode callback = contract.document().at("/paths/~1v1~1webhooks~1{webhook}/patch/callbacks/delivery/{$request.body#~1url}/post");
+    try (TestDatabase database = TestDatabase.sqlite()) {
+      Api api = database.serve(Webhooks.LOOPBACK);
+      make(api, url("http", "127.0.0.1")).ok();
+      api.aQueuedJob();
+      await().until(() -> !received.isEmpty());
+    }
+    HttpHeaders headers = received.get(0).headers();
+    String body = received.get(0).body();
+
+    assertThat(headers.map().keySet().stream().map(name -> name.toLowerCase(Locale.ROOT)).filter(name -> name.startsWith("webhook-")))
+        .containsExactlyInAnyOrderElementsOf(callback.path("parameters").findValuesAsText("name"));
+    assertThat(callback.get("parameters")).allSatisfy(header -> assertThat(headers.allValues(header.get("name").asText())).singleElement()
+        .asString().matches(header.at("/schema/type").asText().equals("integer") ? "[0-9]+" : ".+"));
+    JsonNode mediaType = callback.at("/requestBody/content").required(headers.firstValue("Content-Type").orElseThrow().split(";", 2)[0]);
+    assertThat(ContractCheck.violations(mediaType, body)).isEmpty();
+    JsonNode delivery = Json.MAPPER.readTree(body);
+    assertThat(delivery.fieldNames()).toIterable().hasSameElementsAs(contract.schema("WebhookDelivery").get("properties")::fieldNames);
+    assertThat(delivery.get("type")).isEqualTo(delivery.at("/data/kind"));
+    assertThat(delivery.get("timestamp")).isEqualTo(delivery.at("/data/at"));
   }
 
   @EveryDatabase
