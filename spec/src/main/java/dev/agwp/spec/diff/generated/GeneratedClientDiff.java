@@ -6,6 +6,8 @@ import dev.agwp.spec.diff.document.Document;
 import dev.agwp.spec.diff.document.Document.Operation;
 import dev.agwp.spec.diff.generated.Method.Value;
 import dev.agwp.spec.diff.generated.Model.Member;
+import dev.agwp.spec.diff.generated.Model.Property;
+import dev.agwp.spec.diff.source.Background;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -23,7 +26,6 @@ public final class GeneratedClientDiff {
   private static final List<String> METHOD_ORDER = List.of("get", "put", "post", "delete", "patch", "head", "options", "trace");
   private static final String GROUPING = "Optional arguments are positional too, unless the operation or document has `x-group-parameters: true`.";
   private static final String INLINE_NAMES = "An inline schema is named after its title, or after the first place that has an equal schema.";
-  private static final String READ_ONLY = "The constructor takes all read-only properties, in their order.";
 
   /** @param methods by the key of the operation in the new document */
   private record Client(Map<String, Method> methods, Map<String, Model> models) {}
@@ -50,8 +52,9 @@ public final class GeneratedClientDiff {
   /** The changes that break the client's source, except those that other rules have already reported as such. */
   public List<Change> changesBeyond(List<Change> others) {
     reported = new ReportedBreaks(others);
+    Supplier<Client> newer = Background.start(() -> client(after, Map.of()));
     Client old = client(before, successors);
-    Client now = client(after, Map.of());
+    Client now = newer.get();
     old.models().forEach((name, model) -> {
       if (!now.models().containsKey(name) && after.schemas().containsKey(model.place)) {
         lostClass(model.place, name);
@@ -204,10 +207,17 @@ public final class GeneratedClientDiff {
       if (lostArgument || !source.equals(member.origin()) && reported.covers(source)) {
         return;
       }
-      Change change = same == null ? new Change(Rule.GENERATED_MEMBER_REMOVED, member.place(), name, "", member.isConstructor() ? READ_ONLY : "")
+      Change change = same == null
+          ? new Change(Rule.GENERATED_MEMBER_REMOVED, member.place(), name, "", member.isConstructor() ? constructorHint(old, now) : "")
           : new Change(Rule.GENERATED_TYPE_CHANGED, same.place(), member.type().name(), same.type().name(), hint(member.type(), same.type()));
       byCause.computeIfAbsent(new Cause(member.origin(), change.rule(), member.value()), cause -> new ArrayList<>()).add(change);
     });
+  }
+
+  private static String constructorHint(Model old, Model now) {
+    List<String> was = old.readOnlyProperties().stream().map(Property::name).toList();
+    String added = now.readOnlyProperties().stream().map(Property::name).filter(name -> !was.contains(name)).collect(Collectors.joining("`, `"));
+    return "This constructor takes all read-only properties in their order" + (added.isEmpty() ? "." : ", and gains `" + added + "`.");
   }
 
   /** A change in a schema that others include through allOf is reported for that schema alone. */

@@ -3,11 +3,13 @@ package dev.agwp.spec.diff.generated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.spec.Contract;
+import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.ContractDiff;
 import dev.agwp.spec.diff.Rule;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Each document marks its edits as {@code <old|new>}. */
@@ -17,11 +19,14 @@ final class GeneratedClientDiffTest {
   private static final String TEXT = "{type: string}";
   private static final String NAME = "{properties: {name: {type: string}}}";
 
-  private static List<String> changes(String paths, String schemas) {
+  private static Stream<Change> findings(String paths, String schemas) {
     String text = "{openapi: 3.1.0, info: {title: Library, version: 1.0.0}, paths: {%s}, components: {schemas: {%s}}}".formatted(paths, schemas);
     return ContractDiff.between(Contract.parse(EDIT.matcher(text).replaceAll("$1")), Contract.parse(EDIT.matcher(text).replaceAll("$2"))).stream()
-        .filter(change -> RULES.contains(change.rule()))
-        .map(change -> "%s: %s -> %s".formatted(change.place(), change.before(), change.after()).strip()).toList();
+        .filter(change -> RULES.contains(change.rule()));
+  }
+
+  private static List<String> changes(String paths, String schemas) {
+    return findings(paths, schemas).map(change -> "%s: %s -> %s".formatted(change.place(), change.before(), change.after()).strip()).toList();
   }
 
   private static List<String> operation(String fields) {
@@ -69,6 +74,14 @@ final class GeneratedClientDiffTest {
   }
 
   @Test
+  void details_name_the_new_arguments() {
+    assertThat(findings("/loans: {get: {parameters: [<|%s>]}}".formatted(query("due", "false")),
+        "Book: {properties: {id: {readOnly: true}<|, added: {readOnly: true}>}}").map(Change::detail)).containsExactly(
+            "The new argument is `due`. Optional arguments are positional too, unless the operation or document has `x-group-parameters: true`.",
+            "This constructor takes all read-only properties in their order, and gains `added`.");
+  }
+
+  @Test
   void form_fields_are_arguments() {
     assertThat(operation("requestBody: {content: {multipart/form-data: {schema: {properties: {note: %s<|, scan: {type: string, format: binary}>}}}}}"
         .formatted(TEXT))).containsExactly("lend: void lend(String note) -> void lend(String note, File scan)");
@@ -94,6 +107,9 @@ final class GeneratedClientDiffTest {
 
     assertThat(changes("<|/a: {get: {operationId: first, %s}},> /b: {get: {operationId: second, %s}}".formatted(responses, responses), ""))
         .containsExactly("second: Second200Response second() -> First200Response second()");
+    assertThat(changes("/loans: {post: {requestBody: %s}}".formatted(json(ref("<Copy|Book>"))),
+        "Book: {properties: {by: %s}}, Copy: {properties: {by: %s}}".formatted(NAME, NAME)))
+        .containsExactly("post /loans: void loansPost(Copy body) -> void loansPost(Book body)");
     assertThat(unused("Book: {properties: {author: {<|title: Writer,> properties: {name: %s}}}}".formatted(TEXT)))
         .containsExactly("Book.author: BookAuthor -> Writer");
     assertThat(operation("responses: {'204': {}<, '409': %s|>}".formatted(json(NAME))))
