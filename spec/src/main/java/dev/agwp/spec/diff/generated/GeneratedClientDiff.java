@@ -103,8 +103,8 @@ public final class GeneratedClientDiff {
   }
 
   private static boolean isRename(Change change, Method method) {
-    return change.rule() == Rule.OPERATION_ID_CHANGED && change.place().equals(method.place)
-        || change.rule() == Rule.GENERATED_METHOD_RENAMED && change.before().equals(method.key);
+    return (change.rule() == Rule.OPERATION_ID_CHANGED && change.place().equals(method.place))
+        || (change.rule() == Rule.GENERATED_METHOD_RENAMED && change.before().equals(method.key));
   }
 
   private void lostClass(String place, String name) {
@@ -176,7 +176,7 @@ public final class GeneratedClientDiff {
       Value was = old.get(i);
       Value is = now.get(i);
       boolean replaced = now.stream().noneMatch(each -> each.key().equals(was.key()))
-          && (was.pathIndex() >= 0 && was.pathIndex() == is.pathIndex() || isReported(was));
+          && ((was.pathIndex() >= 0 && was.pathIndex() == is.pathIndex()) || isReported(was));
       return (was.key().equals(is.key()) || replaced) && hasSameType(was, is);
     });
   }
@@ -194,17 +194,16 @@ public final class GeneratedClientDiff {
     Set<String> changed = new HashSet<>();
     old.members().forEach((name, member) -> {
       Member same = members.get(name);
-      boolean lost = same == null;
-      if (!lost && member.type().name().equals(same.type().name()) || changed.contains(member.place())) {
+      if ((same != null && member.type().name().equals(same.type().name())) || changed.contains(member.place())) {
         return;
       }
       // One change of a property explains the rest, but each constant counts.
-      if (member.value().isEmpty() && !member.place().equals(old.place) || !lost) {
+      if (same != null || (member.value().isEmpty() && !member.place().equals(old.place))) {
         changed.add(member.place());
       }
       boolean lostArgument = member.isConstructor() && old.readOnlyProperties().stream().anyMatch(each -> !now.properties.containsKey(each.name()));
       String source = member.type().source();
-      if (lostArgument || !source.equals(member.origin()) && reported.covers(source)) {
+      if (lostArgument || (!source.equals(member.origin()) && reported.covers(source))) {
         return;
       }
       Change change = same == null

@@ -14,6 +14,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -35,9 +36,9 @@ final class Models {
 
   private final Document document;
   private final Map<String, Model> models = new LinkedHashMap<>();
-  private final Map<JsonNode, String> componentNames = new IdentityHashMap<>();
+  private final IdentityHashMap<JsonNode, String> componentNames = new IdentityHashMap<>();
   private final Set<String> reservedNames = new HashSet<>();
-  private final Map<JsonNode, JavaType> named = new IdentityHashMap<>();
+  private final IdentityHashMap<JsonNode, JavaType> named = new IdentityHashMap<>();
   private final Map<JsonNode, JavaType> inline = new HashMap<>();
   private final Set<JsonNode> forms = Collections.newSetFromMap(new IdentityHashMap<>());
   /** The schemas of named models whose members are not known yet. */
@@ -56,7 +57,7 @@ final class Models {
   Map<String, Model> complete() {
     document.schemas().forEach((name, schema) -> {
       if (!forms.contains(follow(schema))) {
-        fillPending(models.get(namedType(follow(schema), name).name()));
+        Optional.ofNullable(models.get(namedType(follow(schema), name).name())).ifPresent(this::fillPending);
       }
     });
     while (!pending.isEmpty()) {
@@ -66,8 +67,9 @@ final class Models {
   }
 
   private void fillPending(Model model) {
-    if (pending.containsKey(model)) {
-      fill(model, pending.remove(model));
+    JsonNode schema = pending.remove(model);
+    if (schema != null) {
+      fill(model, schema);
     }
   }
 
@@ -120,7 +122,7 @@ final class Models {
 
   private Model add(String name, String place, boolean isComponent) {
     String unique = name;
-    for (int i = 1; models.containsKey(unique) || reservedNames.contains(unique) && !(isComponent && i == 1); i++) {
+    for (int i = 1; models.containsKey(unique) || (reservedNames.contains(unique) && !(isComponent && i == 1)); i++) {
       unique = name + i;
     }
     Model model = new Model(unique, place);
@@ -190,12 +192,12 @@ final class Models {
 
   /** The schema inside an allOf, oneOf or anyOf that only adds null, limits or documentation to it. */
   private JsonNode unwrapped(JsonNode schema) {
-    if (schema.has("$ref") || !schema.path("properties").isEmpty() || !schema.has("allOf") && alternatives(schema).isEmpty()) {
+    if (schema.has("$ref") || !schema.path("properties").isEmpty() || (!schema.has("allOf") && alternatives(schema).isEmpty())) {
       return schema;
     }
     List<JsonNode> parts = new ArrayList<>(variants(schema));
     schema.path("allOf").valueStream().filter(Models::hasType).forEach(parts::add);
-    boolean wraps = parts.size() == 1 || parts.size() > 1 && schema.has("allOf") && !isClass(schema, 0);
+    boolean wraps = parts.size() == 1 || (parts.size() > 1 && schema.has("allOf") && !isClass(schema, 0));
     return wraps ? unwrapped(parts.get(0)) : schema;
   }
 
