@@ -174,13 +174,15 @@ final class AcceptCommandTest {
   @Test
   void invalid_input_leaves_no_file() throws IOException {
     setMaximum("orders", 50);
-    for (Run rejected : List.of(run("accept"), run("accept", "--justification=ok"), run("accept", WHY, "--expires=2020-01-01"),
-        run("accept", WHY, "--expires=soon"), run("--accept-all= "), run("--accepted=missing.yaml"))) {
-      assertThat(rejected.status()).as(rejected.toString()).isEqualTo(2);
-    }
+    assertRejected("at least 20 characters", "accept");
+    assertRejected("at least 20 characters", "accept", "--justification=ok");
+    assertRejected("is in the past", "accept", WHY, "--expires=2020-01-01");
+    assertRejected("must be a date", "accept", WHY, "--expires=soon");
+    assertRejected("needs a reason", "--accept-all= ");
+    assertRejected("no such file", "--accepted=missing.yaml");
     write("api/users.yaml", "openapi: 3.0.3\npaths:\n");
 
-    assertThat(run("accept", WHY).status()).isEqualTo(2);
+    assertRejected("api/users.yaml", "accept", WHY);
     assertThat(directory.resolve(FILE)).doesNotExist();
   }
 
@@ -195,6 +197,10 @@ final class AcceptCommandTest {
     write("api/orders.yaml", API.formatted("orders", 50).replace("1.0.0", "1.1.0"));
     assertThat(run("accept", WHY, "--version-rule").status()).isZero();
     assertThat(run("--version-rule").status()).isZero();
+  }
+
+  private void assertRejected(String message, String... arguments) {
+    assertThat(run(arguments)).returns(2, Run::status).extracting(Run::errors).asString().contains(message);
   }
 
   private void setMaximum(String document, int maximum) throws IOException {
