@@ -215,7 +215,7 @@ final class SchemaDiff {
       was = was.deepCopy().put("nullable", true);
       is = is.deepCopy().put("nullable", true);
     }
-    if (splitObjects.compare(place, was, is, direction) || variants.areAll(place, old, was, now, is, direction)) {
+    if (splitObjects.compare(place, old, was, now, is, direction) || variants.areAll(place, old, was, now, is, direction)) {
       types.nulls(place, was, is, direction);
       changes.words(place, was, is);
     } else {

@@ -26,11 +26,12 @@ record SplitObjectDiff(Document before, Document after, Changes changes, SchemaD
   private record Kind(ObjectNode schema, List<JsonNode> values) {}
 
   /** Returns false, and reports nothing, unless an object was split or merged in this way. */
-  boolean compare(String place, ObjectNode old, ObjectNode now, Direction direction) {
+  boolean compare(String place, JsonNode oldWritten, ObjectNode old, JsonNode newWritten, ObjectNode now, Direction direction) {
     boolean split = now.has(SchemaForm.VARIANTS);
     Values single = split ? new Values(before, old) : new Values(after, now);
     Values union = split ? new Values(after, now) : new Values(before, old);
-    if (union.schema().path(SchemaForm.VARIANTS).size() != 1 || single.schema().has(SchemaForm.VARIANTS) || single.schema().has(DISCRIMINATOR)) {
+    if (union.schema().path(SchemaForm.VARIANTS).size() != 1 || single.schema().has(SchemaForm.VARIANTS) || single.schema().has(DISCRIMINATOR)
+        || isVariant(split ? oldWritten : newWritten, single, union)) {
       return false;
     }
     for (Map.Entry<String, JsonNode> property : single.schema().path(PROPERTIES).properties()) {
@@ -68,6 +69,13 @@ record SplitObjectDiff(Document before, Document after, Changes changes, SchemaD
       }
       schemas.compare(place, split ? part : variant, split ? variant : part, direction);
     }
+  }
+
+  /** An object that is one of the variants was not split: the other variants were added to it. */
+  private static boolean isVariant(JsonNode written, Values single, Values union) {
+    String name = VariantDiff.name(single.document(), written);
+    return VariantDiff.list(union.schema(), 0).stream().anyMatch(
+        variant -> VariantDiff.name(union.document(), variant).equals(name) || SchemaForm.areEquivalent(union.of(variant).schema(), single.schema()));
   }
 
   /** Empty unless every variant has its own values of this property. */

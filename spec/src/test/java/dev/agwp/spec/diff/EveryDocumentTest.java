@@ -32,7 +32,8 @@ final class EveryDocumentTest {
     ObjectNode document = any.document();
 
     assertThat(between(AnyDocument.contract(document), AnyDocument.contract(document))).isEmpty();
-    assertThat(between(AnyDocument.contract(document), AnyDocument.contract(any.shuffled(document)))).isEmpty();
+    // The order of properties determines the arguments of a generated constructor.
+    assertThat(Mutation.between(AnyDocument.contract(document), AnyDocument.contract(any.shuffled(document)))).isEmpty();
   }
 
   @ParameterizedTest
@@ -49,8 +50,10 @@ final class EveryDocumentTest {
 
   /** But for a generated type that loses its name: one that wins a name has a new one. */
   private static Set<String> told(Contract before, Contract after, boolean swapped) {
-    return between(before, after).stream().filter(change -> change.rule() != Rule.SCHEMA_INLINED)
+    return Mutation.between(before, after).stream().filter(change -> change.rule() != Rule.SCHEMA_INLINED)
         .map(change -> change.place() + ": " + (swapped ? change.after() + " → " + change.before() : change.before() + " → " + change.after()))
+        // Only the finding for a compatible change to a list names the type of its items.
+        .map(finding -> finding.replaceAll("array of \\w*", "array"))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
@@ -61,7 +64,7 @@ final class EveryDocumentTest {
     AnyDocument any = new AnyDocument(seed);
     ObjectNode document = any.document();
 
-    assertThat(between(AnyDocument.contract(document), AnyDocument.contract(any.grown(document)))).isNotEmpty()
+    assertThat(Mutation.between(AnyDocument.contract(document), AnyDocument.contract(any.grown(document)))).isNotEmpty()
         .noneMatch(change -> change.rule().isBreaking());
   }
 

@@ -42,9 +42,13 @@ public record Mutation(String name, Rule rule, Consumer<ObjectNode> prepare, Con
     return Contract.of(document);
   }
 
-  /** Without the findings about the generated client, which accompany many others and have their own tests. */
   List<Change> found() {
-    return ContractDiff.between(before(), after()).stream().filter(change -> !RuleCasesTest.GENERATED_CLIENT.contains(change.rule())).toList();
+    return between(before(), after());
+  }
+
+  /** Without the findings about the generated client, which accompany many others and have their own tests. */
+  static List<Change> between(Contract before, Contract after) {
+    return ContractDiff.between(before, after).stream().filter(change -> !RuleCasesTest.GENERATED_CLIENT.contains(change.rule())).toList();
   }
 
   @Override

@@ -114,7 +114,7 @@ final class PublicFormsTest {
         | request-enum-value-removed
       """)
   void forms_from_public_documents_break_only_when_their_meaning_does(String where, String form, String before, String after, String breaks) {
-    List<Change> changes = ContractDiff.between(contract(where, form.replace("?", before)), contract(where, form.replace("?", after)));
+    List<Change> changes = Mutation.between(contract(where, form.replace("?", before)), contract(where, form.replace("?", after)));
 
     assertThat(changes.stream().map(Change::rule).filter(Rule::isBreaking).map(Rule::id).collect(Collectors.joining(" "))).isEqualTo(breaks);
   }

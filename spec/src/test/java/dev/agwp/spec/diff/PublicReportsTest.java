@@ -29,7 +29,7 @@ final class PublicReportsTest {
 
   /** Whether old clients break, nobody does, or there is nothing to tell. */
   private static String judged(Contract before, Contract after) {
-    List<Change> changes = ContractDiff.between(before, after);
+    List<Change> changes = Mutation.between(before, after);
     boolean breaks = changes.stream().anyMatch(change -> change.rule().breaks().contains(Breaks.OLD_CLIENTS));
     return changes.isEmpty() ? "silent" : breaks ? "breaks" : "compatible";
   }

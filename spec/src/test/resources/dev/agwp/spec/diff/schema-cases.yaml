@@ -78,8 +78,9 @@ response merged:
   rules: [generated-type-changed]
 response split by a discriminator:
   response: "«allOf: [@Pet]¦oneOf: [@cat, @dog], discriminator: {propertyName: k}»"
-  components: "schemas: {Pet: {properties: {k: {enum: [cat, dog]}}}, cat: {allOf: [@Pet]}, dog: {allOf: [@Pet]}}"
-  rules: [generated-type-changed, schema-inlined]
+  components: >-
+    schemas: {Pet: {properties: {k: {enum: [cat, dog]}}}, cat: {allOf: [@Pet], properties: {a: {}}}, dog: {allOf: [@Pet], properties: {b: {}}}}
+  rules: [generated-type-changed, schema-inlined, response-property-added]
 split response distributes optional properties:
   response: "«properties: {k: {enum: [a, b]}, x: {}}¦oneOf: [{properties: {k: {const: a}, x: {}}}, {properties: {k: {const: b}}}]»"
   rules: [generated-type-changed]
