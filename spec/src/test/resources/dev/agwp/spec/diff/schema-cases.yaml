@@ -112,7 +112,9 @@ split request with an optional tag:
 required property becomes one of two:
   request: "properties: {a: {}, b: {}}, «required: [a]¦anyOf: [{required: [a]}, {required: [b]}]»"
   rules: [request-property-optional, variants-harmless]
-optional properties become one of two: {request: "properties: {a: {}, b: {}}«¦, anyOf: [{required: [a]}, {required: [b]}]»", rules: [variants-changed]}
+optional properties become one of two:
+  request: "properties: {a: {}, b: {}}«¦, anyOf: [{required: [a]}, {required: [b]}]»"
+  rules: [variants-changed]
 required property becomes exactly one of two:
   request: "properties: {a: {}, b: {}}, «required: [a]¦oneOf: [{required: [a]}, {required: [b]}]»"
   rules: [request-property-optional, variants-changed, variants-may-overlap]
