@@ -121,3 +121,10 @@
       - 'dev.agwp.kotlin.JobType.get*$agwp_kotlin() METHOD_REMOVED'
       - 'dev.agwp.kotlin.TypedJsonKt.* METHOD_REMOVED'
       - 'new dev.agwp.kotlin.TypedStep(ClaimedJob, String, Type) CONSTRUCTOR_REMOVED'
+
+- reason: Scopes came with the credentials that have them; 1.0.0 had neither.
+  changelog: >-
+    [Authentication](../server/docs/authentication.md) with API tokens, JWTs and client certificates, with scopes and queue restrictions.
+  findings:
+    contract:
+      - 'scopes-introduced *'
