@@ -81,7 +81,7 @@ public record Reference(String to, ObjectNode beside) {
 
   private static boolean onlyTells(ObjectNode beside) {
     return beside.properties().stream().allMatch(member -> SchemaForm.isNote(member.getKey())
-        || member.getKey().equals("required") && member.getValue().isBoolean()
-        || member.getKey().equals("type") && member.getValue().asText("object").equals("object"));
+        || (member.getKey().equals("required") && member.getValue().isBoolean())
+        || (member.getKey().equals("type") && member.getValue().asText("object").equals("object")));
   }
 }
