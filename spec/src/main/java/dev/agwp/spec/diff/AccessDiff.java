@@ -153,8 +153,9 @@ final class AccessDiff {
    * @param sentAsParameter whether the client sends the credentials of a scheme as a parameter
    */
   private static boolean admits(Set<JsonNode> alternatives, JsonNode met, Predicate<String> sentAsParameter) {
-    return alternatives.stream().anyMatch(requirement -> requirement.propertyStream().allMatch(scheme ->
-        (met.has(scheme.getKey()) || sentAsParameter.test(scheme.getKey())) && each(met.path(scheme.getKey())).containsAll(each(scheme.getValue()))));
+    return alternatives.stream()
+        .anyMatch(requirement -> requirement.propertyStream().allMatch(scheme -> (met.has(scheme.getKey()) || sentAsParameter.test(scheme.getKey()))
+            && each(met.path(scheme.getKey())).containsAll(each(scheme.getValue()))));
   }
 
   /** Every listed scope is required. */

@@ -114,7 +114,7 @@ final class MessageDiff {
       // An optional header of the covering response need not apply to each of its statuses.
       ObjectNode expected = JsonNodeFactory.instance.objectNode();
       was.path("headers").propertyStream().filter(header -> Document.isRequired(before.follow(header.getValue()))
-              || written.get("headers").propertyStream().map(Map.Entry::getKey).anyMatch(header.getKey()::equalsIgnoreCase))
+          || written.get("headers").propertyStream().map(Map.Entry::getKey).anyMatch(header.getKey()::equalsIgnoreCase))
           .forEach(header -> expected.set(header.getKey(), header.getValue()));
       headers(where, expected, written.get("headers"), Direction.RESPONSE);
     }

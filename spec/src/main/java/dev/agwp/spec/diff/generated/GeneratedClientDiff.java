@@ -85,12 +85,12 @@ public final class GeneratedClientDiff {
     for (Operation operation : inGeneratorOrder(document)) {
       Operation now = successors.getOrDefault(Method.key(operation), operation);
       methods.put(Method.key(now), new Method(document, models, operation, JavaNames.type(Method.name(now)), now.name()));
-      document.callbacks(operation).forEach((key, callback) ->
-          new Method(document, models, callback, JavaNames.type(Method.name(callback)), now.name() + " callback " + key));
+      document.callbacks(operation)
+          .forEach((key, callback) -> new Method(document, models, callback, JavaNames.type(Method.name(callback)), now.name() + " callback " + key));
     }
     if (document.root().has("webhooks")) {
-      document.webhooks().forEach((key, webhook) ->
-          methods.put(key, new Method(document, models, webhook, JavaNames.type(Method.name(webhook)), "webhook " + key)));
+      document.webhooks()
+          .forEach((key, webhook) -> methods.put(key, new Method(document, models, webhook, JavaNames.type(Method.name(webhook)), "webhook " + key)));
     }
     return new Client(methods, models.complete());
   }
