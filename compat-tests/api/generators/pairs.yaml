@@ -22,7 +22,7 @@ server-url-added: {document: "servers: [{url: 'https://a.example'}«¦, {url: 'h
 server-url-removed: {document: "servers: [{url: 'https://a.example'}«, {url: 'https://b.example'}¦»]"}
 description-changed: {operation: "«¦description: Adds a pet.»"}
 version-too-low: {document: "paths: {«¦/owners: {get: {operationId: listOwners, OK}}»}", options: --version-rule}
-not-compared: {received: "type: string, xml: {name: «tag¦label»}"}
+not-compared: {body: "multipart/form-data: {schema: {NAMED}, encoding: {name: {headers: {«¦Digest: {required: true, schema: @string}»}}}}"}
 keyword-without-effect: {parameters: "{name: q, in: query, schema: @string«¦, explode: false»}"}
 
 # Deprecation and stability
