@@ -149,8 +149,10 @@ final class ServerDiff {
     }
     // If the document's servers stay, an operation that gets its own has moved away from the others.
     JsonNode general = before.root().path("servers");
+    // A first server that is only a path, such as /v2, moves every operation on the same host.
+    boolean namesFirstHost = old.isEmpty() && offered.stream().anyMatch(url -> !url.equals(HttpNames.withoutOrigin(url)));
     return old.equals(general) && !general.equals(after.root().path("servers"))
-        && (old.isEmpty() || offered.stream().map(HttpNames::withoutOrigin).anyMatch(base::equals));
+        && (namesFirstHost || offered.stream().map(HttpNames::withoutOrigin).anyMatch(base::equals));
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +22,9 @@ final class Histories {
   private static final int SAMPLE = 300;
   /** A sample that was used to mend faults flatters the tool: draw the next with another seed. */
   private static final String SEED = "2";
+
+  private static final Set<Rule> TESTED_BY_GENERATORS =
+      Set.of(Rule.GENERATED_SIGNATURE_CHANGED, Rule.GENERATED_TYPE_CHANGED, Rule.GENERATED_MEMBER_REMOVED);
 
   boolean check(Path clones) throws IOException {
     // Ordered by a hash, so that the last are a random sample.
@@ -51,7 +55,7 @@ final class Histories {
       try {
         Contract before = read(clone, older, file);
         String pair = String.join("\t", clone.getFileName().toString(), file, older, newer);
-        ContractDiff.between(before, after).stream().filter(change -> change.rule().isBreaking())
+        ContractDiff.between(before, after).stream().filter(change -> change.rule().isBreaking() && !TESTED_BY_GENERATORS.contains(change.rule()))
             .forEach(change -> breaks.add(String.join("\t", pair, change.rule().id(), change.place(), change.before(), change.after())));
         after = before;
         newer = older;

@@ -41,11 +41,11 @@ final class PublicFormsTest {
   }
 
   @Test
-  void a_first_server_documents_where_clients_already_call() {
+  void a_first_server_takes_clients_away_from_where_the_document_is_served() {
     Contract without = contract("call", "");
 
     assertThat(ContractDiff.between(without, Contract.parse(without.yaml() + "servers: [{url: /v2}]")))
-        .containsExactly(new Change(Rule.SERVER_URL_ADDED, "servers", "", "/v2"));
+        .containsExactly(new Change(Rule.SERVER_URL_REMOVED, "servers", "/", ""), new Change(Rule.SERVER_URL_ADDED, "servers", "", "/v2"));
     assertThat(ContractDiff.between(without, Contract.parse(without.yaml() + "servers: [{url: /}]"))).isEmpty();
   }
 

@@ -601,6 +601,7 @@ required exploded list cannot be empty:
   rules: [keyword-without-effect]
 
 # The first server
+first server that is only a path: {document: "paths: {/a: {get: {}}}«¦, servers: [{url: /v2}]»", rules: [server-url-removed, server-url-added]}
 first server of a document: {document: "paths: {/a: {get: {}}}«¦, servers: [{url: 'https://zoo.example/v1'}]»", rules: [server-url-added]}
 relative server gains a host: {document: "paths: {}, servers: [{url: '«¦https://zoo.example»/v1'}]", rules: [server-url-added]}
 relative server gains a host and another path:

@@ -25,6 +25,8 @@ final class Approvals {
   private final LocalDate today;
   private final List<String> documents = new ArrayList<>();
   private final Set<Entry> used = new HashSet<>();
+  /** Entries that this run cannot judge: those for a later version, or for a document whose base is invalid. */
+  private final Set<Entry> pending = new HashSet<>();
   /** Why an entry does not accept a change that it describes. */
   private final Map<Entry, String> obstacles = new HashMap<>();
   /** The base revision's entries by their identity; empty if the run has no such revision. */
@@ -49,10 +51,12 @@ final class Approvals {
     }
   }
 
-  /** Call once for each document, with its old and new {@code info.version}. */
-  Accepted apply(Origin older, Origin newer, List<Change> changes, String before, String after) {
-    String document = DocumentName.of(older, newer);
+  /** Call once for each document, with its {@link DocumentName} and its old and new {@code info.version}. */
+  Accepted apply(Origin older, String document, List<Change> changes, String before, String after) {
     documents.add(document);
+    boolean isIncomplete = changes.stream().anyMatch(Gap::isRepair);
+    accepted.entries().stream().filter(entry -> entry.document().isEmpty() || entry.document().equals(document))
+        .filter(entry -> !entry.isOver(today) && (isIncomplete || entry.versions().startsAfter(after))).forEach(pending::add);
     readBase(older);
     Map<Change, String> justifications = new HashMap<>();
     for (Change change : changes) {
@@ -122,9 +126,9 @@ final class Approvals {
     return entry.document().isEmpty() || documents.contains(entry.document());
   }
 
-  /** The entries of this run's documents that accept nothing, except those that only need a document. */
+  /** The entries of this run's documents that accept nothing, except pending ones and those that only need a document. */
   List<Entry> obsolete() {
-    return accepted.entries().stream().filter(entry -> isForThisRun(entry) && !used.contains(entry))
+    return accepted.entries().stream().filter(entry -> isForThisRun(entry) && !used.contains(entry) && !pending.contains(entry))
         .filter(entry -> entry.isOver(today) || isMerged(entry) || !(lacksDocument(entry) && obstacles.containsKey(entry))).toList();
   }
 

@@ -96,7 +96,8 @@ final class Check {
       gapLines.put(gap.change(), gap.lines());
       explained.put(gap.change(), gap.explanation());
     }
-    Accepted accepted = approvals.apply(older.origin(), newer.origin(), changes, old.version(), now.version());
+    String document = DocumentName.of(older.origin(), newer.origin(), now.document().at("/info/title").asText());
+    Accepted accepted = approvals.apply(older.origin(), document, changes, old.version(), now.version());
     Gate documentGate = new Gate(gate.counts(), gate.severities(), accepted, versionRule);
     Function<Change, Explanation> explain = change -> explained.computeIfAbsent(change, explanations.get());
     List<Finding> findings = documentGate.judge(changes, old.version(), now.version(),

@@ -8,10 +8,13 @@ import java.nio.file.Path;
 final class DocumentName {
   private DocumentName() {}
 
-  /** The path of the new document or, if it has none, of the old one in its revision. Empty if neither is known. */
-  static String of(Origin older, Origin newer) {
+  /** The path of the new document or, if it has none, of the old one in its revision. The title if neither is known. */
+  static String of(Origin older, Origin newer, String title) {
     String name = of(newer);
-    return name.isEmpty() && older.isOfGit() ? of(older) : name;
+    if (name.isEmpty() && older.isOfGit()) {
+      name = of(older);
+    }
+    return name.isEmpty() ? title : name;
   }
 
   /** Empty for standard input, and for an absolute path outside the project, such as a pipe or a temporary file. */

@@ -6,6 +6,7 @@ import dev.agwp.spec.diff.Stability;
 import dev.agwp.spec.diff.report.Explanation;
 import dev.agwp.spec.diff.source.ChangeLines.Lines;
 import dev.agwp.spec.diff.source.Location;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -19,13 +20,16 @@ record Gap(Change change, Lines lines, Explanation explanation) {
 
   /** Both documents read the same version of these files. A description cannot hide a break. */
   static List<Gap> ofSharedFiles(Input older, Input newer) {
-    return older.sharedWith(newer).stream().map(Origin::name).filter(PROSE_FILE.asMatchPredicate().negate()).map(Gap::ofSharedFile).toList();
+    return older.sharedWith(newer).stream().filter(file -> !PROSE_FILE.matcher(file.name()).matches()).map(Gap::ofSharedFile).toList();
   }
 
-  private static Gap ofSharedFile(String file) {
+  private static Gap ofSharedFile(Origin file) {
     String advice = "Specify BEFORE as REVISION:FILE, or give it its own copy of the referenced files.";
-    String path = Path.of(file).normalize().toString();
-    return of(file, new Change(Rule.NOT_COMPARED, path, "shared", "shared", advice), "Could not compare `" + path + "`, which both documents share.");
+    String path = Path.of(file.name()).normalize().toString();
+    // With the hash, accepting this version of the file does not accept its later edits.
+    String version = "shared %08x".formatted(file.read(InputStream.nullInputStream()).lines().toList().hashCode());
+    return of(file.name(), new Change(Rule.NOT_COMPARED, path, "shared", version, advice),
+        "Could not compare `" + path + "`, which both documents share.");
   }
 
   static Gap ofInvalidBase(Input newer, String problem) {

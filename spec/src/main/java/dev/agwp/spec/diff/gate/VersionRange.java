@@ -53,6 +53,16 @@ final class VersionRange {
     return text.equals(version) || limits.stream().allMatch(limit -> limit.allows(version));
   }
 
+  /** Whether the range starts after the version. False if either is not a number. */
+  boolean startsAfter(String version) {
+    return isNumber(version) && limits.stream().filter(limit -> !limit.sign().startsWith("<") && isNumber(limit.version()))
+        .anyMatch(limit -> new Limit(limit.sign().equals(">") ? "<=" : "<", limit.version()).allows(version));
+  }
+
+  private static boolean isNumber(String version) {
+    return version.matches("v?\\d(.*[^-+])?");
+  }
+
   @Override
   public String toString() {
     return text;

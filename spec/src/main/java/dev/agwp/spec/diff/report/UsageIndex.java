@@ -110,6 +110,10 @@ final class UsageIndex {
         document.subtypes().of(reference).forEach(subtype -> node(subtype).referrers.add(owner));
       }
     }
+    if (!inherits && value.has("allOf")) {
+      // An inline schema that extends a base stands for the base's subtypes.
+      document.subtypes().basesOf(value).forEach(base -> document.subtypes().of(base.to()).forEach(subtype -> node(subtype).referrers.add(owner)));
+    }
     if (value.isArray()) {
       value.forEach(element -> scan(element, owner, inherits));
     }

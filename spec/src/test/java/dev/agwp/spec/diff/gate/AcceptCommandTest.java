@@ -77,6 +77,57 @@ final class AcceptCommandTest {
   }
 
   @Test
+  void entry_for_files_outside_the_repository_names_the_title(@TempDir Path outside) throws IOException {
+    for (String title : List.of("orders", "users")) {
+      Files.writeString(outside.resolve(title + "-old.yaml"), API.formatted(title, 100));
+      Files.writeString(outside.resolve(title + "-new.yaml"), API.formatted(title, 50));
+    }
+
+    run("accept", outside + "/orders-old.yaml", outside + "/orders-new.yaml", WHY);
+
+    assertThat(run(outside + "/orders-old.yaml", outside + "/orders-new.yaml").status()).isZero();
+    assertThat(run(outside + "/users-old.yaml", outside + "/users-new.yaml").status()).isOne();
+  }
+
+  @Test
+  void approval_for_a_later_version_is_not_pruned() throws IOException {
+    String entries = "- {document: api/orders.yaml, " + GONE + ", version: %s, justification: Every client has been updated.}\n";
+    String later = entries.formatted("2.0.0") + entries.formatted("'>1.0.0'");
+    write(FILE, later + entries.formatted("'>=0.9.0'"));
+
+    run("accept");
+
+    assertThat(read()).isEqualTo(later);
+  }
+
+  @Test
+  void nothing_is_pruned_if_the_base_is_invalid() throws IOException {
+    write("api/orders.yaml", API.formatted("orders", 100) + "info: {}\n");
+    commit();
+    setMaximum("orders", 50);
+    String entry = "- {document: api/orders.yaml, " + LIMIT + ", " + SHARED + "}\n";
+    write(FILE, entry);
+
+    assertThat(run("accept").status()).isZero();
+
+    assertThat(read()).isEqualTo(entry);
+  }
+
+  @Test
+  void accepting_a_shared_file_does_not_accept_its_later_edits() throws IOException {
+    for (String root : List.of("old.yaml", "new.yaml")) {
+      write(root, API.formatted("orders", 100) + "components: {schemas: {Id: {$ref: id.yaml}}}\n");
+    }
+    write("id.yaml", "type: string\n");
+    run("accept", "old.yaml", "new.yaml", WHY);
+    assertThat(run("old.yaml", "new.yaml").status()).isZero();
+
+    write("id.yaml", "type: integer\n");
+
+    assertThat(run("old.yaml", "new.yaml").status()).isOne();
+  }
+
+  @Test
   void staged_document_has_the_name_of_its_file() throws IOException {
     setMaximum("orders", 50);
     Command.run(directory, List.of("git", "add", ".")).orThrow();

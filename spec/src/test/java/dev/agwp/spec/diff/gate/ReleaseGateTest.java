@@ -40,13 +40,13 @@ final class ReleaseGateTest {
     }
 
     List<Change> notAccepted(List<Change> changes, String version, LocalDate today) {
-      Approvals.Accepted accepted = on(today).apply(DOCUMENT, DOCUMENT, changes, "1.0.0", version);
+      Approvals.Accepted accepted = on(today).apply(DOCUMENT, "", changes, "1.0.0", version);
       return changes.stream().filter(change -> accepted.reason(change, true).isEmpty()).toList();
     }
 
     List<String> warnings(List<Change> changes, String version, LocalDate today) {
       Approvals approvals = on(today);
-      approvals.apply(DOCUMENT, DOCUMENT, changes, "1.0.0", version);
+      approvals.apply(DOCUMENT, "", changes, "1.0.0", version);
       return approvals.warnings();
     }
 

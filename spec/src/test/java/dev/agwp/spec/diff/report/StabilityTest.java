@@ -72,6 +72,20 @@ final class StabilityTest {
   }
 
   @Test
+  void subtype_is_stable_if_a_stable_operation_extends_its_base() throws IOException {
+    String extension = "responses: {'200': {content: {application/json: {schema: {allOf: [{$ref: '#/components/schemas/A'}, {required: [kind]}]}}}}}";
+    String schemas = """
+        components:
+          schemas:
+            A: {type: object, discriminator: {propertyName: kind}, properties: {kind: {type: string}}}
+            B: {allOf: [{$ref: '#/components/schemas/A'}, {properties: {age: {type: <integer|string>}}}]}
+        """;
+
+    assertThat(pair("", "/a: {get: {x-beta: true, USE}}", schemas).run("--breaks=old-clients").status()).isZero();
+    assertThat(pair("", "/a: {get: {x-beta: true, USE}}, /b: {get: {" + extension + "}}", schemas).run("--breaks=old-clients").status()).isOne();
+  }
+
+  @Test
   void unstable_operation_can_be_removed_with_the_schemas_that_only_it_uses() throws IOException {
     String schemas = SCHEMAS.replace("<, gone: {type: string}|>", "");
     String paths = "/b: {get: {}}<, /a: {get: {x-beta: true, USE}}|>";
