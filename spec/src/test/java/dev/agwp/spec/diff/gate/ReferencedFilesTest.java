@@ -45,14 +45,14 @@ final class ReferencedFilesTest {
       """)
   void a_reference_to_a_text_file_is_accepted(String field, String file, String text) throws IOException {
     for (String version : new String[] {"old", "new"}) {
-      document(version, field + (version.equals("new") ? ", parameters: [{name: depth, in: query, schema: {type: integer}}]" : ""));
+      document(version, field + (version.equals("new") ? ", deprecated: true" : ""));
       write(version + "/" + file, text);
     }
 
     Run run = compare();
 
     assertThat(run.status()).as(run.errors()).isZero();
-    assertThat(run.output()).contains("depth");
+    assertThat(run.output()).contains("Deprecated");
   }
 
   @Test
