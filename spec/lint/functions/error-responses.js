@@ -1,6 +1,12 @@
 import knownErrorCodes from './known-error-codes.js';
 
-// Takes an operation. The options map each error code to its status and the name of its shared response.
+/**
+ * Checks that an operation lists exactly the responses of its error codes.
+ *
+ * @param {{ 'x-error-codes': Record<string, string>, responses?: Record<string, { $ref?: string }> }} input the operation
+ * @param {Record<string, [number | string, string]>} responseOfCode the status of each error code, and the name of its shared response
+ * @param {unknown} context
+ */
 export default function errorResponses(input, responseOfCode, context) {
   // Missing and unknown codes are reported by error-codes-are-known.
   if (knownErrorCodes(input, undefined, context).length > 0) {

@@ -71,7 +71,7 @@ final class HandlerRunner {
 
   /** Gives up on the handlers that are still running at the end of a shutdown. */
   void abandonAll() {
-    for (Claim claim : running) {
+    for (Claim claim : List.copyOf(running)) {
       if (running.remove(claim)) {
         hasAbandoned = true;
         LOG.error("job {}: the handler is still running after the shutdown, so it was abandoned and its lease will expire", claim.job().getJobId());

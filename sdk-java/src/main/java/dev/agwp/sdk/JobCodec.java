@@ -42,7 +42,7 @@ final class JobCodec {
    * @throws IllegalArgumentException if no payload would fit, because Jackson cannot create the type
    */
   <P> P decode(Map<String, @Nullable Object> payload, Class<P> type) {
-    return type.cast(decode("payload", payload, false, new ValueType(type, List.of())));
+    return type.cast(Objects.requireNonNull(decode("payload", payload, false, new ValueType(type, List.of()))));
   }
 
   /** Decodes an object, or only its member {@code value}, and calls it {@code root} in errors. Throws as {@link #decode(Map, Class)} does. */

@@ -9,7 +9,7 @@ enum Topic {
 
   /** Failures and breaks come first and keep their order. */
   static final Comparator<Finding> ORDER =
-      Comparator.comparingInt(finding -> finding.fails() || finding.isBreaking() ? -1 : of(finding).ordinal());
+      Comparator.comparing(finding -> finding.fails() || finding.isBreaking() ? null : of(finding), Comparator.nullsFirst(Comparator.naturalOrder()));
 
   static Topic of(Finding finding) {
     Rule rule = finding.change().rule();
