@@ -9,9 +9,7 @@ import dev.agwp.server.audit.AuditResource;
 import dev.agwp.server.audit.CheckpointFiles;
 import dev.agwp.server.audit.ReadAudit;
 import dev.agwp.server.audit.Sequencer;
-import dev.agwp.server.cli.DatabaseOption;
 import dev.agwp.server.cli.ServerOptions;
-import dev.agwp.server.cli.Wiring.RunningServer;
 import dev.agwp.server.event.EventResource;
 import dev.agwp.server.event.EventWaiters;
 import dev.agwp.server.event.StreamedAnswers;
@@ -93,7 +91,7 @@ import java.util.function.Supplier;
 import org.apache.ibatis.exceptions.PersistenceException;
 
 /** A running server. All wiring is here: what is made, of what, in which order, and how it is stopped. */
-public final class AgwpServer implements RunningServer {
+public final class AgwpServer implements AutoCloseable {
   /** Requests in flight get this long to be answered when the server stops. */
   private static final long STOP_GRACE_MS = 10_000;
   private static final long LAST_REFUSALS_MS = 2_000;
@@ -281,7 +279,7 @@ public final class AgwpServer implements RunningServer {
       }
       database.guardAgainstRestore();
     } catch (ApiException | PersistenceException failed) {
-      throw new CannotOpenDatabase("the database cannot be checked: " + DatabaseOption.why(failed), failed);
+      throw new CannotOpenDatabase("the database cannot be checked: " + CannotOpenDatabase.why(failed), failed);
     }
   }
 
@@ -322,12 +320,15 @@ public final class AgwpServer implements RunningServer {
     tellReplicas(LeaseWaiters.CHANNEL, repo);
   }
 
-  @Override
   public URI uri() {
     return uri;
   }
 
-  @Override
+  /**
+   * Also serves the probes on a port of their own, and returns its address.
+   *
+   * @throws IOException if the port cannot be bound, which closes the server
+   */
   public URI serveProbes(int port) throws IOException {
     try {
       return URI.create("http://" + uri.getRawAuthority().replaceFirst("\\d+$", "") + http.listenForProbes(port));
@@ -341,7 +342,7 @@ public final class AgwpServer implements RunningServer {
     jobChanges.startOnly(jobChangeId);
   }
 
-  @Override
+  /** Makes the readiness probe fail. Calls are still served. */
   public void drain() {
     health.drain();
   }

@@ -15,7 +15,6 @@ import dev.agwp.server.cli.ServerOptions;
 import dev.agwp.server.cli.TokenCommand;
 import dev.agwp.server.cli.Version;
 import dev.agwp.server.cli.Wiring;
-import dev.agwp.server.cli.Wiring.RunningServer;
 import dev.agwp.server.http.RsaKeys;
 import dev.agwp.server.relay.RelayCommand;
 import dev.agwp.server.remote.Agwp;
@@ -115,7 +114,7 @@ public final class Main implements Runnable {
     }
 
     @Override
-    public RunningServer start(ServerOptions options) throws IOException {
+    public AgwpServer start(ServerOptions options) throws IOException {
       return AgwpServer.start(options);
     }
 

@@ -46,7 +46,7 @@ public final class ArchiveCommand implements Callable<Integer> {
       command.commandLine().getOut().println("Wrote " + archive.writeJobs() + " jobs and " + archive.writeEvents() + " events to " + folder);
       return WRITTEN;
     } catch (CannotOpenDatabase | ApiException | PersistenceException | IllegalStateException unreadable) {
-      command.commandLine().getErr().println("The archive is incomplete: " + DatabaseOption.why(unreadable));
+      command.commandLine().getErr().println("The archive is incomplete: " + CannotOpenDatabase.why(unreadable));
       return NOT_WRITTEN;
     } catch (IOException unwritable) {
       command.commandLine().getErr().println("The archive is incomplete: " + folder + " cannot be written: " + unwritable);

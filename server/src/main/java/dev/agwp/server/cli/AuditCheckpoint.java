@@ -44,7 +44,7 @@ final class AuditCheckpoint implements Callable<Integer> {
       command.commandLine().getOut().print(signer == null ? checkpoint.text() : signer.sign(checkpoint));
       return PRINTED;
     } catch (CannotOpenDatabase | ApiException | PersistenceException | IllegalStateException unreadable) {
-      command.commandLine().getErr().println("Could not read the audit log: " + DatabaseOption.why(unreadable));
+      command.commandLine().getErr().println("Could not read the audit log: " + CannotOpenDatabase.why(unreadable));
       return UNREADABLE;
     }
   }

@@ -84,7 +84,7 @@ final class AuditVerify implements Callable<Integer> {
       int status = tell(verdict, checkpoints, log.cutOff());
       return status == INTACT && tellUnchecked(log, checkpoints) ? UNREADABLE : status;
     } catch (CannotOpenDatabase | ApiException | PersistenceException unreadable) {
-      command.commandLine().getErr().println("Could not read the audit log: " + DatabaseOption.why(unreadable));
+      command.commandLine().getErr().println("Could not read the audit log: " + CannotOpenDatabase.why(unreadable));
       return UNREADABLE;
     } catch (IOException | UncheckedIOException unreadable) {
       command.commandLine().getErr().println("Could not read " + archivesAsGiven() + ": " + why(unreadable));
@@ -122,7 +122,7 @@ final class AuditVerify implements Callable<Integer> {
   private int tell(Verdict verdict, List<Checkpoint> checkpoints, long cutOff) {
     if (verdict.tampering() != null) {
       // It quotes what the forger wrote.
-      command.commandLine().getOut().println(verdict.tampering().word() + ": " + Table.printable(verdict.message()));
+      command.commandLine().getOut().println(verdict.tampering().word() + ": " + DisplayText.printable(verdict.message()));
       return TAMPERED;
     }
     long against = checkpoints.stream().filter(checkpoint -> checkpoint.size() >= cutOff).count();
@@ -148,7 +148,7 @@ final class AuditVerify implements Callable<Integer> {
     if (log.isCutUnread()) {
       unchecked.add("the start of the log as servers see it; grant select on audit_cut");
     }
-    unchecked.forEach(line -> command.commandLine().getErr().println("Not verified: " + Table.printable(line)));
+    unchecked.forEach(line -> command.commandLine().getErr().println("Not verified: " + DisplayText.printable(line)));
     return !unchecked.isEmpty();
   }
 }

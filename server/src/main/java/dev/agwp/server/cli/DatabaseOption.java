@@ -100,13 +100,4 @@ public final class DatabaseOption {
   private Optional<Setting> setting() {
     return Configuration.applied(command).stream().filter(setting -> Setting.key(setting.option()).equals("db")).findFirst();
   }
-
-  /** What the database said, in one line. */
-  public static String why(RuntimeException failed) {
-    Throwable cause = failed;
-    while (cause.getCause() != null && !(failed instanceof CannotOpenDatabase)) {
-      cause = cause.getCause();
-    }
-    return String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
-  }
 }

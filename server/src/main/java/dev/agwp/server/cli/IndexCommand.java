@@ -63,7 +63,7 @@ public final class IndexCommand implements Callable<Integer> {
       command.commandLine().getOut().println("Jobs are " + (drop ? "not " : "") + "indexed by worker, outcome, error reason and text.");
       return DONE;
     } catch (CannotOpenDatabase | ApiException | PersistenceException failed) {
-      return notDone(DatabaseOption.why(failed));
+      return notDone(CannotOpenDatabase.why(failed));
     }
   }
 

@@ -5,6 +5,6 @@ public final class InvalidInputException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   public InvalidInputException(String message) {
-    super(Table.printable(message));
+    super(DisplayText.printable(message));
   }
 }

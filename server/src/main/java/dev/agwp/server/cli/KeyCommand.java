@@ -87,7 +87,7 @@ public final class KeyCommand implements Runnable {
       work.accept(new RegisteredKeys(database));
       return DONE;
     } catch (CannotOpenDatabase | ApiException | PersistenceException | IllegalArgumentException refused) {
-      command.commandLine().getErr().println("Failed: " + DatabaseOption.why(refused));
+      command.commandLine().getErr().println("Failed: " + CannotOpenDatabase.why(refused));
       return NOT_DONE;
     }
   }

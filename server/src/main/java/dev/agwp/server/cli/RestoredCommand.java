@@ -59,7 +59,7 @@ public final class RestoredCommand implements Callable<Integer> {
           + "advance, so add the number to --by if you restore one of them.");
       return DONE;
     } catch (CannotOpenDatabase | ApiException | PersistenceException | IllegalStateException failed) {
-      command.commandLine().getErr().println("Failed or incomplete; run the command again: " + DatabaseOption.why(failed));
+      command.commandLine().getErr().println("Failed or incomplete; run the command again: " + CannotOpenDatabase.why(failed));
       return NOT_DONE;
     }
   }
@@ -70,7 +70,7 @@ public final class RestoredCommand implements Callable<Integer> {
       database.read(tx -> SearchMapper.of(tx).lastSeq());
       return true;
     } catch (CannotOpenDatabase | ApiException | PersistenceException failed) {
-      command.commandLine().getErr().println("Failed: there is no agwp-server database at --db: " + DatabaseOption.why(failed));
+      command.commandLine().getErr().println("Failed: there is no agwp-server database at --db: " + CannotOpenDatabase.why(failed));
       return false;
     }
   }

@@ -1,9 +1,9 @@
 package dev.agwp.server.cli;
 
+import dev.agwp.server.AgwpServer;
 import dev.agwp.server.access.AccessOptions;
 import dev.agwp.server.access.BadAccessOptions;
 import dev.agwp.server.caller.Scope;
-import dev.agwp.server.cli.Wiring.RunningServer;
 import dev.agwp.server.http.TlsFiles;
 import dev.agwp.server.http.grizzly.AllowedOrigins;
 import dev.agwp.server.http.grizzly.Descriptors;
@@ -238,7 +238,7 @@ public final class ServeCommand implements Callable<Integer> {
       return 0;
     }
     Optional<ProcessHandle> followed = Optional.ofNullable(stopWithPid).flatMap(ProcessEnd::other);
-    RunningServer server;
+    AgwpServer server;
     URI probes;
     try {
       server = start(otlpEndpoint, endpoint -> new ServerOptions(host, port, db.url(), requireFencing, access(), load.connections(), load.calls(),
@@ -278,7 +278,7 @@ public final class ServeCommand implements Callable<Integer> {
     return COULD_NOT_START;
   }
 
-  private RunningServer start(URI otlpEndpoint, Function<URI, ServerOptions> withOtlpEndpoint) throws IOException {
+  private AgwpServer start(URI otlpEndpoint, Function<URI, ServerOptions> withOtlpEndpoint) throws IOException {
     try {
       return wiring.start(withOtlpEndpoint.apply(otlpEndpoint));
     } catch (ConfigurationException invalid) {
@@ -313,7 +313,7 @@ public final class ServeCommand implements Callable<Integer> {
   }
 
   /** Nothing but its time ends it: the server stops after it. */
-  private void drain(RunningServer server, CountDownLatch stopped) {
+  private void drain(AgwpServer server, CountDownLatch stopped) {
     if (drain != null) {
       server.drain();
       try {

@@ -2,6 +2,7 @@ package dev.agwp.server.cli;
 
 import dev.agwp.attestation.SigningKey;
 import dev.agwp.attestation.VerificationKey;
+import dev.agwp.server.AgwpServer;
 import dev.agwp.server.access.AccessOptions;
 import dev.agwp.server.access.Tokens;
 import dev.agwp.server.attestation.RegisteredKeys;
@@ -57,7 +58,7 @@ public final class ServeLocalCommand implements Callable<Integer> {
       if (Stream.of(LocalState.DATABASE, LocalState.KEY, LocalState.TOKEN).anyMatch(name -> !Files.exists(directory.resolve(name)))) {
         createCredentials(url);
       }
-      Wiring.RunningServer server = wiring.start(new ServerOptions("127.0.0.1", 0, url, true, AccessOptions.DEFAULTS,
+      AgwpServer server = wiring.start(new ServerOptions("127.0.0.1", 0, url, true, AccessOptions.DEFAULTS,
           Limits.of(Limits.CONNECTIONS_MAX_DEFAULT, Limits.CONNECTIONS_MAX_DEFAULT), CallLimits.DEFAULT, null, AuditOptions.NONE,
           new Retention(KEEP_JOBS, KEEP_JOBS, KEEP_JOBS, null, null, null, null, null), Destinations.NONE, false, null, AllowedOrigins.NONE));
       ProcessEnd.stopsBy(server::close);

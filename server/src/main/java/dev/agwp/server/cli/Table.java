@@ -1,8 +1,6 @@
 package dev.agwp.server.cli;
 
 import dev.agwp.spec.diff.gate.Terminal;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,12 +27,8 @@ public final class Table {
   private static final String EMPTY = "-";
   private static final int UUID_LENGTH = 36;
   private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{4}(\\p{XDigit}{8})");
-  /** Sequences that set a colour or erase a line, which compilers print together. */
-  private static final Pattern COLOUR_CODE = Pattern.compile("\u001b\\[[0-9;:]*[mK]");
   private static final Map<String, String> COLOURS = Map.of("dead", "red", "fault", "red", "warning", "yellow", "paused", "yellow",
       "claimed", "cyan", "succeeded", "green", "passed", "green", "failed", "red", "ok", "green", "failing", "red");
-  private static final int SMALL = 100;
-  private static final int HOURS_OF_DAYS = 48;
 
   private final List<List<String>> rows = new ArrayList<>();
   private final List<TableLayout.Step> steps = new ArrayList<>();
@@ -49,7 +43,7 @@ public final class Table {
 
   /** @param cells as many as there are columns; null or empty for what there is not */
   public void row(String... cells) {
-    rows.add(Stream.of(cells).map(cell -> cell == null || cell.isEmpty() ? EMPTY : printable(cell)).toList());
+    rows.add(Stream.of(cells).map(cell -> cell == null || cell.isEmpty() ? EMPTY : DisplayText.printable(cell)).toList());
   }
 
   /** Truncates the last cell of the latest row at its start, as suits a program's output. */
@@ -104,29 +98,12 @@ public final class Table {
     return TableLayout.width(text) <= width ? text : ELLIPSIS + TableLayout.end(text, width - ELLIPSIS.length());
   }
 
-  /** Jobs and workers say what they like, and none of it may steer the terminal of who reads it. */
-  public static String printable(String text) {
-    return CiCommandFilter.apply(COLOUR_CODE.matcher(text).replaceAll("").replaceAll("[\\p{Cc}\\p{Cf}]+", " "));
-  }
-
-  /** How far away a time is, in the past or to come, such as {@code 12m}. */
-  public static String age(Instant at, Instant now) {
-    return length(Duration.between(at, now).abs());
-  }
-
-  public static String length(Duration time) {
-    if (time.toSeconds() < SMALL) {
-      return time.toSeconds() + "s";
-    }
-    return time.toMinutes() < SMALL ? time.toMinutes() + "m" : time.toHours() < HOURS_OF_DAYS ? time.toHours() + "h" : time.toDays() + "d";
-  }
-
   /** Formats the table for standard output, without a final line separator. */
   public String text(Ansi ansi) {
     CommandSpec detectsWidth = CommandSpec.create();
     detectsWidth.usageMessage().autoWidth(true);
     // Scripts search the output of a pipe, so it stays complete even if COLUMNS is exported.
-    return text(ansi, Terminal.isTerminal() ? Terminal.width(detectsWidth) : Integer.MAX_VALUE);
+    return text(ansi, Terminal.isTerminal() ? Terminal.width(detectsWidth.usageMessage()::width) : Integer.MAX_VALUE);
   }
 
   String text(Ansi ansi, int available) {

@@ -63,7 +63,7 @@ public final class TokenCommand implements Runnable {
       } catch (CannotOpenDatabase | ApiException refused) {
         return failed(refused.getMessage());
       } catch (PersistenceException refused) {
-        return failed(DatabaseOption.why(refused));
+        return failed(CannotOpenDatabase.why(refused));
       }
     }
 

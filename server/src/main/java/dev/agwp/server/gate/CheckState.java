@@ -13,7 +13,7 @@ import static dev.agwp.server.gate.CheckStatus.WAITING;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.agwp.server.cli.Table;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.spec.check.SetupFailure;
 import dev.agwp.spec.check.TestSummary;
 import java.time.Duration;
@@ -128,7 +128,7 @@ public record CheckState(Check check, JsonNode job, CheckStatus status, List<Str
       case FAILED -> check.isRun() ? failure(job.path("result")) : "";
       case NOT_STARTED, CANCELLED -> "";
     };
-    return String.format(Locale.ROOT, "%.200s", Table.printable(details).strip());
+    return String.format(Locale.ROOT, "%.200s", DisplayText.printable(details).strip());
   }
 
   private String failure(JsonNode result) {

@@ -1,7 +1,7 @@
 package dev.agwp.server.gate;
 
 import dev.agwp.server.cli.CiCommandFilter;
-import dev.agwp.server.cli.Table;
+import dev.agwp.server.cli.DisplayText;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class GateDisplay {
 
   public void message(String text) {
     eraseLiveLines();
-    out.println(Table.printable(text));
+    out.println(DisplayText.printable(text));
     out.flush();
   }
 

@@ -2,7 +2,7 @@ package dev.agwp.server.gate;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.attestation.MalformedAttestation;
-import dev.agwp.server.cli.Table;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.spec.check.SetupFailure;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ public final class GateEvaluation {
     }
     checks = CheckState.of(gate.checks(), newest, now);
     checks.stream().filter(check -> check.status() == CheckStatus.PASSED && gate.needsStatement(check.check()))
-        .forEach(check -> judge(check.check(), check.job(), records).ifPresentOrElse(problem -> problems.put(check.name(), Table.printable(problem)),
+        .forEach(check -> judge(check.check(), check.job(), records).ifPresentOrElse(problem -> problems.put(check.name(), DisplayText.printable(problem)),
             () -> statements.put(check.name(), records.statement(check.job()).stream().toList())));
   }
 

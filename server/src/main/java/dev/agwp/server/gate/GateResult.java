@@ -1,6 +1,6 @@
 package dev.agwp.server.gate;
 
-import dev.agwp.server.cli.Table;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.spec.check.TestCase;
 import java.util.List;
 import java.util.Locale;
@@ -43,11 +43,11 @@ public record GateResult(GateEvaluation evaluation, String runLabel, String dash
   /** Returns a printable line for each earlier failure, with the command that shows its log. */
   List<String> earlierFailureLines(CheckState check) {
     return evaluation.earlierFailures(check).stream().map(failure -> String.format(Locale.ROOT, "%.200s (%s %s --attempt %d)",
-        Table.printable(failure.reason()), logCommand, failure.jobId(), failure.attempt())).toList();
+        DisplayText.printable(failure.reason()), logCommand, failure.jobId(), failure.attempt())).toList();
   }
 
   /** Returns the printable lines that name each failed test and its message. */
   List<String> failedTestLines(CheckState check) {
-    return check.tests().stream().flatMap(tests -> tests.failureLines().stream()).map(Table::printable).toList();
+    return check.tests().stream().flatMap(tests -> tests.failureLines().stream()).map(DisplayText::printable).toList();
   }
 }

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.agwp.attestation.AttestationDocument;
 import dev.agwp.attestation.MalformedAttestation;
 import dev.agwp.attestation.VerificationKey;
-import dev.agwp.server.cli.Table;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.spec.check.SignedArtifact;
 import java.time.Duration;
 import java.time.Instant;
@@ -141,7 +141,7 @@ public final class Verifier {
     }
     if (differences.isEmpty() && statement.reusedFrom(commit).isPresent()) {
       reuseWithin.filter(limit -> statement.finishedAt().orElse(Instant.EPOCH).plus(limit).isBefore(now))
-          .ifPresent(limit -> problems.add("the reused result is older than " + Table.length(limit)));
+          .ifPresent(limit -> problems.add("the reused result is older than " + DisplayText.length(limit)));
     }
     if (candidate.signer().isEmpty()) {
       problems.add(0, statement.isSigned() ? "no valid signature from a specified key" : "not signed");
@@ -154,7 +154,7 @@ public final class Verifier {
     CheckStatement statement = candidate.statement();
     return candidate.name() + ", signed by " + candidate.signer().orElseThrow().id() + (check.isRun() ? ", " + statement.executionText() : "")
         + statement.reusedFrom(commit).map(origin -> ", reused from " + origin.abbreviated()
-            + statement.finishedAt().map(time -> ", " + Table.age(time, now) + " old").orElse("")).orElse("");
+            + statement.finishedAt().map(time -> ", " + DisplayText.age(time, now) + " old").orElse("")).orElse("");
   }
 
   /** Returns the check that produced a file and the artifact's name, if the checks after it received that very file. */

@@ -2,9 +2,9 @@ package dev.agwp.server.gate;
 
 import dev.agwp.attestation.MalformedAttestation;
 import dev.agwp.attestation.Sha256;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.server.cli.DurationOption;
 import dev.agwp.server.cli.InvalidInputException;
-import dev.agwp.server.cli.Table;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -208,17 +208,17 @@ public final class VerifyCommand implements Callable<Integer> {
       return Optional.of(verifier.read(file.getFileName().toString(), content.readNBytes(MAX_FILE_BYTES)));
     } catch (IOException | MalformedAttestation unusable) {
       String reason = unusable instanceof IOException ? "it cannot be read" : unusable.getMessage();
-      command.commandLine().getErr().println(Table.printable("Ignoring " + file + ": " + reason));
+      command.commandLine().getErr().println(DisplayText.printable("Ignoring " + file + ": " + reason));
       return Optional.empty();
     }
   }
 
   private void warn(String warning) {
-    command.commandLine().getErr().println(Table.printable("Warning: " + warning));
+    command.commandLine().getErr().println(DisplayText.printable("Warning: " + warning));
   }
 
   private void print(String line) {
-    out().println(Table.printable(line));
+    out().println(DisplayText.printable(line));
   }
 
   private PrintWriter out() {

@@ -2,7 +2,7 @@ package dev.agwp.server.relay;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agwp.server.cli.Table;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.server.remote.CallFailed;
 import dev.agwp.server.remote.Server;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ final class Delivery {
       try {
         job = new Job(row, row.toRequest(knownFields));
       } catch (IllegalArgumentException invalid) {
-        errors.put(row, Table.printable(String.valueOf(invalid.getMessage())));
+        errors.put(row, DisplayText.printable(String.valueOf(invalid.getMessage())));
         continue;
       }
       // Names refer to other jobs of a batch, and a row must not depend on how the relay groups rows.
@@ -86,7 +86,7 @@ final class Delivery {
         // The job was created, and retention has deleted it since.
         sent.add(jobs.get(0).row());
       } else {
-        errors.put(jobs.get(0).row(), Table.printable(problem.path("detail").asText()));
+        errors.put(jobs.get(0).row(), DisplayText.printable(problem.path("detail").asText()));
       }
     }
   }

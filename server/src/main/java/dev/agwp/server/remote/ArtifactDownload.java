@@ -2,7 +2,7 @@ package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.attestation.Sha256;
-import dev.agwp.server.cli.Table;
+import dev.agwp.server.cli.DisplayText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -50,7 +50,7 @@ final class ArtifactDownload {
       offset += data.length;
     }
     if (!Sha256.written(sha256.digest()).equals(artifact.path("digest").asText())) {
-      throw new CallFailed(200, Table.printable("The artifact " + name + " of job " + jobId
+      throw new CallFailed(200, DisplayText.printable("The artifact " + name + " of job " + jobId
           + " does not match its digest. A new attempt has replaced the file, or the file is damaged."));
     }
   }

@@ -2,7 +2,7 @@ package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.agwp.server.cli.Table;
+import dev.agwp.server.cli.DisplayText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -31,7 +31,7 @@ final class DuplicateKeys {
         } else if (token == JsonToken.END_OBJECT) {
           openObjects.pop();
         } else if (token == JsonToken.FIELD_NAME && !openObjects.element().add(parser.currentName())) {
-          return Optional.of(Table.printable(label + " repeats the key " + parser.getParsingContext().pathAsPointer() + " at line "
+          return Optional.of(DisplayText.printable(label + " repeats the key " + parser.getParsingContext().pathAsPointer() + " at line "
               + parser.currentTokenLocation().getLineNr() + "; remove one of the values"));
         }
       } while (!openObjects.isEmpty());

@@ -2,7 +2,7 @@ package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agwp.server.cli.Table;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.server.gate.Check;
 import dev.agwp.server.gate.CommitContext;
 import dev.agwp.server.gate.GateDefinition;
@@ -53,7 +53,7 @@ final class GateRecord {
     Map.of("repository", context.repository(), "branch", context.branch(), "subject_line", context.subjectLine(), "author", context.author())
         .forEach((field, text) -> {
           if (!text.isBlank()) {
-            request.put(field, Table.printable(text).replaceFirst("(.{" + MAX_CONTEXT_LENGTH + "}).+", "$1"));
+            request.put(field, DisplayText.printable(text).replaceFirst("(.{" + MAX_CONTEXT_LENGTH + "}).+", "$1"));
           }
         });
     for (Check check : gate.checks()) {

@@ -1,6 +1,7 @@
 package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.server.cli.Table;
 import java.time.Instant;
 import java.util.List;
@@ -73,7 +74,7 @@ final class GatesCommand {
           .truncate("SUBJECT", 10);
       gates.forEach(gate -> table.row(gate.path("gate_id").asText(), String.format("%.12s", gate.path("commit").asText()),
           gate.path("decision").asText(), gate.path("passed_count") + "/" + gate.path("check_count"),
-          Table.age(Instant.parse(gate.path("created_at").asText()), server.now()), gate.path("repository").asText(), gate.path("branch").asText(),
+          DisplayText.age(Instant.parse(gate.path("created_at").asText()), server.now()), gate.path("repository").asText(), gate.path("branch").asText(),
           gate.path("subject_line").asText()));
       return table;
     }

@@ -1,6 +1,7 @@
 package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.server.cli.InvalidInputException;
 import dev.agwp.server.cli.Table;
 import dev.agwp.spec.check.TestSummary;
@@ -43,7 +44,7 @@ final class GatesShow extends RemoteCommand {
       throw new CallFailed(404, "No gate was found for commit " + prefix + ".");
     }
     gates.stream().skip(1).forEach(older -> err().println(
-        Table.printable("The commit also has the older gate " + older.path("gate_id").asText() + ": " + older.path("decision").asText() + ".")));
+        DisplayText.printable("The commit also has the older gate " + older.path("gate_id").asText() + ": " + older.path("decision").asText() + ".")));
     return gates.get(0).path("gate_id").asText();
   }
 
@@ -58,21 +59,21 @@ final class GatesShow extends RemoteCommand {
   private void print(JsonNode gate) {
     for (String field : List.of("gate_id", "commit", "repository", "branch", "author", "subject_line", "decision")) {
       if (gate.has(field)) {
-        out().printf("%-12s%s%n", field.replaceFirst("_.*", ""), Table.printable(gate.get(field).asText()));
+        out().printf("%-12s%s%n", field.replaceFirst("_.*", ""), DisplayText.printable(gate.get(field).asText()));
       }
     }
     Table table = new Table("CHECK", "STATUS", "TIME", "JOB", "DETAILS").shortenIds("JOB").wrapLastColumn().hide("TIME");
     gate.path("checks").forEach(check -> table.row(check.path("name").asText(), check.path("status").asText(),
-        check.has("duration_milliseconds") ? Table.length(Duration.ofMillis(check.get("duration_milliseconds").asLong())) : "",
+        check.has("duration_milliseconds") ? DisplayText.length(Duration.ofMillis(check.get("duration_milliseconds").asLong())) : "",
         check.path("job_id").asText(), details(check)));
     out().printf("%n%s%n", table.text(command().commandLine().getColorScheme().ansi()));
     for (JsonNode check : gate.path("checks")) {
       TestSummary.inResult(check).filter(tests -> tests.failed() > 0).ifPresent(tests -> {
-        out().printf("%nFailed tests of %s:%n", Table.printable(check.path("name").asText()));
-        tests.failureLines().forEach(line -> out().println("  " + Table.printable(line)));
+        out().printf("%nFailed tests of %s:%n", DisplayText.printable(check.path("name").asText()));
+        tests.failureLines().forEach(line -> out().println("  " + DisplayText.printable(line)));
       });
     }
-    out().printf("%n%s%n", Table.printable(gate.path("summary").asText()));
+    out().printf("%n%s%n", DisplayText.printable(gate.path("summary").asText()));
   }
 
   private static String details(JsonNode check) {

@@ -1,6 +1,7 @@
 package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.server.cli.Table;
 import java.time.Duration;
 import java.time.Instant;
@@ -99,7 +100,7 @@ final class JobText {
   }
 
   static String age(JsonNode job, String field, Instant now) {
-    return Table.age(time(job, field), now);
+    return DisplayText.age(time(job, field), now);
   }
 
   private static Instant time(JsonNode job, String field) {

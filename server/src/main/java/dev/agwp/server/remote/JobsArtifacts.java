@@ -1,6 +1,7 @@
 package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.server.cli.Table;
 import dev.agwp.spec.check.SafeFiles;
 import java.io.IOException;
@@ -69,13 +70,13 @@ final class JobsArtifacts extends RemoteCommand {
       }
       for (JsonNode artifact : selected) {
         Path file = download(server, artifact);
-        out().println(json ? Server.text(artifact) : Table.printable(file.normalize().toString()));
+        out().println(json ? Server.text(artifact) : DisplayText.printable(file.normalize().toString()));
       }
       return DONE;
     } catch (IOException unwritable) {
       // The message of a FileSystemException can be just the path.
       String why = unwritable instanceof FileSystemException ? unwritable.toString().replace("java.nio.file.", "") : unwritable.getMessage();
-      err().println(Table.printable("Cannot write to " + directory + ": " + why));
+      err().println(DisplayText.printable("Cannot write to " + directory + ": " + why));
       return OUTPUT_LOST;
     }
   }
@@ -86,7 +87,7 @@ final class JobsArtifacts extends RemoteCommand {
     for (JsonNode artifact : artifacts) {
       Path file = SafeFiles.resolve(directory, artifact.path("name").asText());
       if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !ArtifactDownload.isCopy(file, artifact)) {
-        err().println(Table.printable(file.normalize() + " exists and differs from the artifact."));
+        err().println(DisplayText.printable(file.normalize() + " exists and differs from the artifact."));
         found = true;
       }
     }
@@ -120,7 +121,7 @@ final class JobsArtifacts extends RemoteCommand {
       write(server, artifact, file);
     }
     if (artifact.path("executable").asBoolean() && !file.toFile().setExecutable(true, false)) {
-      err().println("Warning: cannot make " + Table.printable(artifact.path("name").asText()) + " executable.");
+      err().println("Warning: cannot make " + DisplayText.printable(artifact.path("name").asText()) + " executable.");
     }
     return file;
   }

@@ -2,9 +2,9 @@ package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.server.cli.DurationOption;
 import dev.agwp.server.cli.ProgressLine;
-import dev.agwp.server.cli.Table;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -208,7 +208,7 @@ abstract class JobsChange extends RemoteCommand {
         if (!failed.isNotFound()) {
           throw failed;
         }
-        err().println(id + ": the claim has ended, or the token is not for the principal of " + Table.printable(holder) + ".");
+        err().println(id + ": the claim has ended, or the token is not for the principal of " + DisplayText.printable(holder) + ".");
         return false;
       }
     }

@@ -2,6 +2,7 @@ package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.server.cli.Table;
 import java.io.IOException;
 import java.util.Comparator;
@@ -175,7 +176,7 @@ public final class JobsCommand implements Runnable {
       while (!job.has("finished_at") && Server.pause(1)) {
         job = retries.get(server, path + "?wait_seconds=20");
       }
-      out().println(json ? Server.text(job) : Table.printable(JobText.state(job) + " " + JobText.details(job, server)).strip());
+      out().println(json ? Server.text(job) : DisplayText.printable(JobText.state(job) + " " + JobText.details(job, server)).strip());
       return job.path("outcome").asText().equals("passed") ? DONE : NOT_DONE;
     }
   }

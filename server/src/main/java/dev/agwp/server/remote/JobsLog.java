@@ -2,7 +2,7 @@ package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.cli.CiCommandFilter;
-import dev.agwp.server.cli.Table;
+import dev.agwp.server.cli.DisplayText;
 import java.io.PrintWriter;
 import java.util.Base64;
 import java.util.Optional;
@@ -97,7 +97,7 @@ final class JobsLog extends RemoteCommand {
     }
     printer.endSection();
     if (part.has("error")) {
-      err().println("Attempt " + first.path("attempt") + " ended with " + Table.printable(JobText.error(part.path("error"))).strip());
+      err().println("Attempt " + first.path("attempt") + " ended with " + DisplayText.printable(JobText.error(part.path("error"))).strip());
     }
   }
 
@@ -113,7 +113,7 @@ final class JobsLog extends RemoteCommand {
           printAttempt(server, printer, first);
         });
       } else if (job.has("finished_at")) {
-        err().println("The job has finished: " + Table.printable(JobText.state(job)) + ".");
+        err().println("The job has finished: " + DisplayText.printable(JobText.state(job)) + ".");
         return;
       } else if (!Server.pause(1)) {
         return;

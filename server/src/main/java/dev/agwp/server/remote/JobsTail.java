@@ -1,7 +1,7 @@
 package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.server.cli.Table;
+import dev.agwp.server.cli.DisplayText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,7 +28,7 @@ final class JobsTail extends RemoteCommand {
     do {
       page = retries.get(server, "/v1/events?wait_seconds=20&after=" + page.path("last_seq"));
       for (JsonNode event : page.path("events")) {
-        String line = Table.printable(String.join("  ", AuditLog.cells(event)));
+        String line = DisplayText.printable(String.join("  ", AuditLog.cells(event)));
         if (event.has("job_id") && line.contains(text)) {
           out().println(json ? Server.text(event) : line);
         }

@@ -3,7 +3,7 @@ package dev.agwp.server.remote;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import dev.agwp.server.cli.Table;
+import dev.agwp.server.cli.DisplayText;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,7 +46,7 @@ final class JsonFile {
       // Jackson's remarks on its own configuration are of no use here.
       String reason = invalid.getOriginalMessage().replaceFirst("(?s)(: enable `| \\((start marker|for \\w+ starting|not recognized as one)).*", "");
       String position = invalid.getLocation() == null ? "" : position(invalid.getLocation());
-      throw new IOException(label(file) + " is not valid JSON" + position + ": " + Table.printable(reason), invalid);
+      throw new IOException(label(file) + " is not valid JSON" + position + ": " + DisplayText.printable(reason), invalid);
     }
   }
 

@@ -1,8 +1,8 @@
 package dev.agwp.server.remote;
 
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.server.cli.DurationOption;
 import dev.agwp.server.cli.InvalidInputException;
-import dev.agwp.server.cli.Table;
 import dev.agwp.server.gate.Check;
 import dev.agwp.server.gate.ChecksSource;
 import dev.agwp.server.gate.CommitContext;
@@ -95,7 +95,7 @@ final class LandCommand extends RemoteCommand {
     try {
       GitCommit change = GitCommit.resolve(revision);
       LandResult result = land(server, change, verifier, stop);
-      out().println(json ? Server.text(result.json(change, onto)) : Table.printable(result.summary()));
+      out().println(json ? Server.text(result.json(change, onto)) : DisplayText.printable(result.summary()));
       status = result.status().exitStatus();
     } catch (InvalidInputException invalid) {
       err().println(invalid.getMessage());

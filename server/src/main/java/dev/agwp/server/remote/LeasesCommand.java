@@ -1,6 +1,7 @@
 package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.server.cli.Table;
 import java.time.Instant;
 import java.util.List;
@@ -30,8 +31,8 @@ public final class LeasesCommand extends Listing {
   protected Table table(List<JsonNode> leases, Server server) {
     Table table = new Table("LEASE", "HOLDER", "AGE", "EXPIRES IN", "PATHS").wrapLastColumn().hide("LEASE").hide("AGE");
     leases.forEach(lease -> table.row(lease.path("lease_id").asText(), lease.path("holder").asText(),
-        Table.age(Instant.parse(lease.path("acquired_at").asText()), server.now()),
-        Table.age(Instant.parse(lease.path("expires_at").asText()), server.now()),
+        DisplayText.age(Instant.parse(lease.path("acquired_at").asText()), server.now()),
+        DisplayText.age(Instant.parse(lease.path("expires_at").asText()), server.now()),
         Server.items(lease, "paths").map(JsonNode::asText).collect(Collectors.joining(" "))));
     return table;
   }

@@ -2,7 +2,7 @@ package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agwp.server.cli.Table;
+import dev.agwp.server.cli.DisplayText;
 import java.text.Normalizer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -59,7 +59,7 @@ final class MergeQueue implements AutoCloseable {
     turn.ifPresent(leases::remove);
     turn = Optional.empty();
     if (ticket.isEmpty()) {
-      String text = Normalizer.normalize(Table.printable(description), Normalizer.Form.NFC).replaceAll("[/\\\\]", " ");
+      String text = Normalizer.normalize(DisplayText.printable(description), Normalizer.Form.NFC).replaceAll("[/\\\\]", " ");
       ticket = Optional.of(acquire("tickets/" + holder + "/" + text.replaceFirst("(.{" + MAX_DESCRIPTION_LENGTH + "}).+", "$1"), "ticket"));
     }
     List<String> ahead = ahead(ticket.get().path("fencing_token").asLong());

@@ -1,6 +1,7 @@
 package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.server.cli.Table;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +29,7 @@ abstract class QueueListing extends Listing {
       JsonNode depth = queue.path("depth");
       JsonNode age = queue.path("oldest_claimable_age_seconds");
       table.row(queue.path("queue").asText(), queue.path("paused").asBoolean() ? "paused" : "active", depth.path("queued").asText(),
-          age.isNumber() ? Table.length(Duration.ofSeconds(age.asLong())) : null, depth.path("claimed").asText(), depth.path("passed").asText(),
+          age.isNumber() ? DisplayText.length(Duration.ofSeconds(age.asLong())) : null, depth.path("claimed").asText(), depth.path("passed").asText(),
           depth.path("failed").asText(), depth.path("dead").asText(), depth.path("cancelled").asText(), queue.path("demand").asText());
     }
     return table;

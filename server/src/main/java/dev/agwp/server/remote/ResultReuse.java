@@ -2,7 +2,7 @@ package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agwp.server.cli.Table;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.server.gate.Check;
 import dev.agwp.server.gate.CheckState;
 import dev.agwp.server.gate.CheckStatement;
@@ -121,7 +121,7 @@ final class ResultReuse {
           exclude(check, current.isEmpty() ? "the server knows no toolchain of the queue's workers" : OTHER_TOOLCHAIN);
         }
       } else {
-        exclude(check, "no signed pass of the last " + Table.length(maxAge.orElseThrow()) + " has these inputs");
+        exclude(check, "no signed pass of the last " + DisplayText.length(maxAge.orElseThrow()) + " has these inputs");
       }
     }
   }

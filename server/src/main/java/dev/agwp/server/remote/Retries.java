@@ -2,8 +2,8 @@ package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.server.cli.DurationOption;
-import dev.agwp.server.cli.Table;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -46,7 +46,7 @@ final class Retries {
         }
         if (sinceNanos == null) {
           sinceNanos = System.nanoTime();
-          command.commandLine().getErr().println(server.base() + " is unavailable; retrying for " + Table.length(limit) + "." + meanwhile);
+          command.commandLine().getErr().println(server.base() + " is unavailable; retrying for " + DisplayText.length(limit) + "." + meanwhile);
         }
         if (System.nanoTime() - sinceNanos >= limit.toNanos() || !Server.pause(1)) {
           throw failed;

@@ -1,6 +1,6 @@
 package dev.agwp.server.remote;
 
-import dev.agwp.server.cli.Table;
+import dev.agwp.server.cli.DisplayText;
 import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.ArgSpec;
@@ -19,7 +19,7 @@ final class SearchTerms {
   static String noneFound(String items, CommandSpec command) {
     String terms = command.commandLine().getParseResult().matchedArgs().stream().distinct().filter(SearchTerms::isFilter).map(SearchTerms::text)
         .collect(Collectors.joining(" "));
-    return Table.printable(terms.isEmpty() ? "No " + items + " found." : "No " + items + " match " + terms + ".");
+    return DisplayText.printable(terms.isEmpty() ? "No " + items + " found." : "No " + items + " match " + terms + ".");
   }
 
   private static boolean isFilter(ArgSpec argument) {

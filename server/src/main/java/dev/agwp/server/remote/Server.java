@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.agwp.server.cli.Table;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.spec.Contract;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -267,7 +267,7 @@ public final class Server {
     JsonNode root = parsedResponse();
     String version = root.path("version").asText();
     if (root.path("name").asText().equals("AGWP") && UNSUPPORTED_VERSION.matcher(version).lookingAt()) {
-      throw tooOld(Table.printable(version), "Upgrade the server.");
+      throw tooOld(DisplayText.printable(version), "Upgrade the server.");
     }
     if (isProblem(root)) {
       if (latest.statusCode() == NOT_FOUND) {
@@ -303,7 +303,7 @@ public final class Server {
     String names = String.join(", ", latest.headers().allValues("Agwp-Ignored-Fields"));
     if (!names.isBlank()) {
       String job = jobId.isEmpty() ? "" : " (job " + jobId + ")";
-      throw new CallFailed(CallFailed.NOT_IMPLEMENTED, Table.printable("The server applied the request" + job
+      throw new CallFailed(CallFailed.NOT_IMPLEMENTED, DisplayText.printable("The server applied the request" + job
           + ", but ignored fields or parameters that it does not know: " + names + ". Check the result, and upgrade the server."));
     }
   }
@@ -353,7 +353,7 @@ public final class Server {
     }
     hasAnswered = true;
     if (isRefused) {
-      String detail = Table.printable(message.path("detail").asText());
+      String detail = DisplayText.printable(message.path("detail").asText());
       String advice = detail.startsWith("no operation has this path") ? "If the URL is correct, the server is too old for this command."
           : nextStep(message.path("code").asText());
       throw new CallFailed(latest.statusCode(), (detail.replaceFirst("\\.?$", ". ") + advice).strip(), false, message);

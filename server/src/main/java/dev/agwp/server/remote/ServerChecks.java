@@ -1,7 +1,7 @@
 package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.server.cli.Table;
+import dev.agwp.server.cli.DisplayText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ final class ServerChecks {
     findings.add(ahead.abs().compareTo(CLOCK_MAX) < 0 ? Finding.ok("clock", "the server's clock matches this machine's")
         : Finding.warning("clock",
             "the server's clock differs from this machine's "
-                + "by " + Table.length(ahead.abs()) + ". Leases use the database's clock, but tokens and certificates "
+                + "by " + DisplayText.length(ahead.abs()) + ". Leases use the database's clock, but tokens and certificates "
                 + "expire by the server's. Synchronize the clocks with NTP."));
   }
 
@@ -152,7 +152,7 @@ final class ServerChecks {
   private void removal(Duration overdue, List<JsonNode> queues) {
     findings.add(overdue.compareTo(OVERDUE_MAX) <= 0 ? Finding.ok("removal", retentionStatus(queues))
         : Finding.warning("removal",
-            "a job should have been deleted " + Table.length(overdue) + " ago. If the delay does not shrink, see the server logs."));
+            "a job should have been deleted " + DisplayText.length(overdue) + " ago. If the delay does not shrink, see the server logs."));
   }
 
   private String retentionStatus(List<JsonNode> queues) {
@@ -171,7 +171,7 @@ final class ServerChecks {
       long unsealedSeconds = server.get("/v1/audit/head").path("unsealed_age_seconds").asLong();
       findings.add(unsealedSeconds <= UNSEALED_SECONDS_MAX ? Finding.ok("audit log", "sealing is up to date")
           : Finding.fault("audit log",
-              "events have been unsealed for " + Table.length(Duration.ofSeconds(unsealedSeconds)) + ". See the server logs for the cause."));
+              "events have been unsealed for " + DisplayText.length(Duration.ofSeconds(unsealedSeconds)) + ". See the server logs for the cause."));
     } catch (CallFailed refused) {
       findings.add(Finding.warning("audit log", "not checked: " + refused.getMessage()));
     }

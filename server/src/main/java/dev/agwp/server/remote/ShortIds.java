@@ -1,6 +1,7 @@
 package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.server.cli.InvalidInputException;
 import dev.agwp.server.cli.Table;
 import dev.agwp.server.gate.GitCommit;
@@ -96,7 +97,7 @@ final class ShortIds {
 
   private static void requireUnique(List<JsonNode> matches, String problem, Function<JsonNode, String> describe) {
     if (matches.size() > 1) {
-      String listed = matches.stream().limit(MAX_LISTED).map(match -> System.lineSeparator() + "  " + Table.printable(describe.apply(match)).strip())
+      String listed = matches.stream().limit(MAX_LISTED).map(match -> System.lineSeparator() + "  " + DisplayText.printable(describe.apply(match)).strip())
           .collect(Collectors.joining());
       throw new CallFailed(409, problem + ". Specify one of these" + (matches.size() > MAX_LISTED ? ", or more characters:" : ":") + listed);
     }

@@ -1,6 +1,6 @@
 package dev.agwp.server.remote;
 
-import dev.agwp.server.cli.Table;
+import dev.agwp.server.cli.DisplayText;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +27,7 @@ final class StopRequest {
     }, "agwp-stop");
     Runtime.getRuntime().addShutdownHook(shutdownHook);
     timeout.ifPresent(limit -> CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS)
-        .execute(() -> request("Timed out after " + Table.length(limit) + ".")));
+        .execute(() -> request("Timed out after " + DisplayText.length(limit) + ".")));
   }
 
   private synchronized void request(String why) {

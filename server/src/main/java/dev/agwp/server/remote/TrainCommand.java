@@ -1,6 +1,7 @@
 package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.server.AgwpServer;
 import dev.agwp.server.access.AccessOptions;
 import dev.agwp.server.cli.AuditOptions;
 import dev.agwp.server.cli.ServeCommand;
@@ -66,7 +67,7 @@ public final class TrainCommand implements Callable<Integer> {
     ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger("org.glassfish.grizzly")).setLevel(ch.qos.logback.classic.Level.ERROR);
     try {
       Path folder = Files.createTempDirectory("agwp-train");
-      try (Wiring.RunningServer server = wiring.start(options(folder))) {
+      try (AgwpServer server = wiring.start(options(folder))) {
         for (int i = 0; i < JOBS; i++) {
           doAJob(server.uri());
         }

@@ -2,6 +2,7 @@ package dev.agwp.server.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.server.cli.Table;
 import java.time.Instant;
 import java.util.List;
@@ -71,6 +72,6 @@ public final class WorkersCommand extends Listing {
   }
 
   private static String age(JsonNode worker, String field, Server server) {
-    return worker.has(field) ? Table.age(Instant.parse(worker.path(field).asText()), server.now()) : null;
+    return worker.has(field) ? DisplayText.age(Instant.parse(worker.path(field).asText()), server.now()) : null;
   }
 }

@@ -19,4 +19,13 @@ public final class CannotOpenDatabase extends RuntimeException {
     return new CannotOpenDatabase("the disk of the database is full; free a few megabytes and try again, but do not delete " + file
         + " or its -wal file", cause);
   }
+
+  /** Returns the first line of the database's error message. */
+  public static String why(RuntimeException failed) {
+    Throwable cause = failed;
+    while (cause.getCause() != null && !(failed instanceof CannotOpenDatabase)) {
+      cause = cause.getCause();
+    }
+    return String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
+  }
 }

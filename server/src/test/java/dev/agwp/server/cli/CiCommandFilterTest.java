@@ -28,6 +28,6 @@ final class CiCommandFilterTest {
 
   @Test
   void a_table_cell_cannot_issue_a_command() {
-    assertThat(Table.printable("failed ##[error]x")).isEqualTo("failed ## [error]x");
+    assertThat(DisplayText.printable("failed ##[error]x")).isEqualTo("failed ## [error]x");
   }
 }

@@ -2,7 +2,7 @@ package dev.agwp.server.remote.direct;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.cli.DatabaseOption;
-import dev.agwp.server.cli.Table;
+import dev.agwp.server.cli.DisplayText;
 import dev.agwp.server.operations.Damage;
 import dev.agwp.server.operations.DatabaseMapper;
 import dev.agwp.server.operations.SetUp;
@@ -55,7 +55,7 @@ final class DatabaseChecks {
           SetUp.warnings(database).stream().map(warning -> Finding.warning("set-up", warning)),
           database.isCurrent() ? rows(database).stream() : Stream.<JsonNode>empty()).flatMap(findings -> findings).toList();
     } catch (CannotOpenDatabase | ApiException | PersistenceException unreadable) {
-      return List.of(Finding.fault("database", DatabaseOption.why(unreadable) + ". Check that the database is running and that --db or AGWP_DB is "
+      return List.of(Finding.fault("database", CannotOpenDatabase.why(unreadable) + ". Check that the database is running and that --db or AGWP_DB is "
           + "correct."));
     }
   }
@@ -84,7 +84,7 @@ final class DatabaseChecks {
         : " Before you terminate a server's session, rerun doctor with the servers' role: the session may be waiting for a standby.";
     return database.read(tx -> tx.mapper(CommitMapper.class).awaited(HANGS_AFTER.toMillis(), untimed))
         .map(awaited -> Finding.fault("commits", awaited.fault() + ". Do not terminate any session: see \"Hanging commits\" in troubleshooting.md."))
-        .orElse(Finding.fault("locks", "requests are blocked by session " + Table.printable(String.join(", ", blockers))
+        .orElse(Finding.fault("locks", "requests are blocked by session " + DisplayText.printable(String.join(", ", blockers))
             + ". End its transaction or use pg_terminate_backend; session 0 is a prepared transaction in pg_prepared_xacts." + caution));
   }
 
@@ -103,7 +103,7 @@ final class DatabaseChecks {
     if (mebibytes > CHECKED_MIB_MAX) {
       return Finding.ok("file", "too large to check here; run pragma quick_check in sqlite3");
     }
-    return Damage.ofFile(database).map(found -> Finding.fault("file", "corrupt: " + Table.printable(found) + ". " + WHEN_DAMAGED))
+    return Damage.ofFile(database).map(found -> Finding.fault("file", "corrupt: " + DisplayText.printable(found) + ". " + WHEN_DAMAGED))
         .orElse(Finding.ok("file", "no corruption found"));
   }
 
@@ -120,7 +120,7 @@ final class DatabaseChecks {
               + "\"Database clock was ahead\" in troubleshooting.md."));
     } catch (ApiException | PersistenceException unread) {
       // All other checks need no right to a table.
-      return Optional.of(Finding.ok("rows", "not checked: " + DatabaseOption.why(unread)));
+      return Optional.of(Finding.ok("rows", "not checked: " + CannotOpenDatabase.why(unread)));
     }
   }
 
@@ -153,7 +153,7 @@ final class DatabaseChecks {
     Duration oldest = Duration.ofSeconds(oldestSeconds == null ? 0 : oldestSeconds.longValue());
     return oldest.compareTo(TRANSACTION_MAX) < 0 ? Finding.ok("transactions", "no transaction has been open for over 10 minutes")
         : Finding.warning("transactions",
-            "a transaction has been open for " + Table.length(oldest) + ", so the space of deleted rows cannot be reused. To find and end it, see "
+            "a transaction has been open for " + DisplayText.length(oldest) + ", so the space of deleted rows cannot be reused. To find and end it, see "
                 + "\"AgwpOldTransaction\" in troubleshooting.md.");
   }
 }

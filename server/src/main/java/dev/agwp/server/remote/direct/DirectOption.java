@@ -1,6 +1,5 @@
 package dev.agwp.server.remote.direct;
 
-import dev.agwp.server.cli.DatabaseOption;
 import dev.agwp.server.cli.OwnServer;
 import dev.agwp.server.cli.Wiring;
 import dev.agwp.server.remote.CallFailed;
@@ -42,7 +41,7 @@ public final class DirectOption {
     try {
       return wiring.startOwn(url);
     } catch (CannotOpenDatabase failed) {
-      throw CallFailed.withoutAnswer("Nothing was done: " + DatabaseOption.why(failed) + ". See agwp-server doctor --db URL.");
+      throw CallFailed.withoutAnswer("Nothing was done: " + CannotOpenDatabase.why(failed) + ". See agwp-server doctor --db URL.");
     } catch (IOException failed) {
       throw CallFailed.withoutAnswer("Nothing was done, because --db needs a free port on 127.0.0.1: " + failed.getMessage());
     }

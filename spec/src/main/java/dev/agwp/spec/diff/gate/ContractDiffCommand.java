@@ -364,7 +364,7 @@ public class ContractDiffCommand implements Callable<Integer> {
   }
 
   private int width() {
-    return printsToProcessOutput && output == null ? Terminal.width(command) : Terminal.UNLIMITED_WIDTH;
+    return printsToProcessOutput && output == null ? Terminal.width(command.usageMessage()::width) : Terminal.UNLIMITED_WIDTH;
   }
 
   private void print(String text) throws IOException {

@@ -1,7 +1,7 @@
 package dev.agwp.spec.diff.gate;
 
 import java.io.Console;
-import picocli.CommandLine.Model.CommandSpec;
+import java.util.function.IntSupplier;
 
 /** The width of the process's standard output. */
 public final class Terminal {
@@ -10,13 +10,13 @@ public final class Terminal {
 
   private Terminal() {}
 
-  /** The COLUMNS variable overrides the terminal's width, which picocli detects for its help text. */
-  public static int width(CommandSpec command) {
+  /** The COLUMNS variable overrides the terminal's width, which the caller detects. */
+  public static int width(IntSupplier detected) {
     String columns = System.getenv().getOrDefault("COLUMNS", "");
     if (columns.matches("[1-9]\\d{0,8}")) {
       return Integer.parseInt(columns);
     }
-    return isTerminal() ? command.usageMessage().width() : UNLIMITED_WIDTH;
+    return isTerminal() ? detected.getAsInt() : UNLIMITED_WIDTH;
   }
 
   /** Java 22 can return a console for a pipe, and adds Console.isTerminal to detect that. */
