@@ -104,7 +104,7 @@ final class BinaryArchiveTest {
   void java_opts_reach_the_jvm_and_the_built_launcher_uses_its_class_data_archive() {
     String output = run(Map.of("JAVA_OPTS", "-Xmx256m -Xlog:class+load"), BUILT.resolve("bin/agwp-server").toString(), "--version").orThrow();
 
-    assertThat(output.lines().filter(line -> line.contains(" dev.agwp.server.Main source:"))).singleElement().asString().contains("shared objects");
+    assertThat(output.lines().filter(line -> line.contains(" dev.agwp.app.Main source:"))).singleElement().asString().contains("shared objects");
   }
 
   @Test

@@ -109,7 +109,7 @@ final class LinuxArchiveTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"agwp, dev.agwp.server.remote.Agwp", "contract-diff, dev.agwp.spec.diff.gate.ContractDiffCommand"})
+  @CsvSource({"agwp, dev.agwp.cli.Agwp", "contract-diff, dev.agwp.spec.diff.gate.ContractDiffCommand"})
   void class_data_archive_is_used_after_unpacking(String name, String mainClass) {
     assertThat(shell("JAVA_OPTS=-Xlog:class+load " + name + " --version").orThrow())
         .contains(" " + mainClass + " source: shared objects file", " picocli.CommandLine source: shared objects file");
@@ -125,7 +125,7 @@ final class LinuxArchiveTest {
 
   @Test
   void server_uses_its_class_data_archive_after_unpacking() {
-    assertThat(shell("JAVA_OPTS=-Xlog:class+load agwp-server --version").orThrow()).contains(" dev.agwp.server.Main source: shared objects file");
+    assertThat(shell("JAVA_OPTS=-Xlog:class+load agwp-server --version").orThrow()).contains(" dev.agwp.app.Main source: shared objects file");
   }
 
   @Test
@@ -133,7 +133,7 @@ final class LinuxArchiveTest {
     Finished version = shell("cp -a '%s'/. . && rm lib/agwp-server-*.jsa && bin/agwp-server train".formatted(home)
         + " && JAVA_OPTS=-Xlog:class+load bin/agwp-server --version");
 
-    assertThat(version.orThrow()).contains(" dev.agwp.server.Main source: shared objects file");
+    assertThat(version.orThrow()).contains(" dev.agwp.app.Main source: shared objects file");
   }
 
   @Test

@@ -31,7 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Carries calls: typed errors, and repeats where they are safe. */
-final class Transport {
+public final class Transport {
   private static final long FIRST_PAUSE_MS = 100;
   private static final long PAUSE_MS_MAX = 10_000;
   private static final int TOO_MANY_REQUESTS = 429;
@@ -140,7 +140,7 @@ final class Transport {
     return new Transport(this, requestTimeout, triesMax, most, generatesRequestIds, ignoredFieldsWarning);
   }
 
-  <T> T carry(Call<T> call) {
+  public <T> T carry(Call<T> call) {
     if (generatesRequestIds && call.enqueues()) {
       // A copy, because a caller who reuses a request means another job.
       Map<String, Object> request = Enqueueing.throughJson(call.requestBody());

@@ -9,7 +9,6 @@ import dev.agwp.server.audit.AuditResource;
 import dev.agwp.server.audit.CheckpointFiles;
 import dev.agwp.server.audit.ReadAudit;
 import dev.agwp.server.audit.Sequencer;
-import dev.agwp.server.cli.ServerOptions;
 import dev.agwp.server.event.EventResource;
 import dev.agwp.server.event.EventWaiters;
 import dev.agwp.server.event.StreamedAnswers;
@@ -254,7 +253,7 @@ public final class AgwpServer implements AutoCloseable {
   }
 
   /** @param only null for a server; else it answers this caller alone, and by itself does no more than seal the audit log */
-  static AgwpServer start(ServerOptions options, CompletableFuture<Contract> contract, OneCaller only) throws IOException {
+  public static AgwpServer start(ServerOptions options, CompletableFuture<Contract> contract, OneCaller only) throws IOException {
     Archive archive = options.retention().archive() == null ? null : Archive.in(options.retention().archive());
     Database database = AgwpDatabase.open(options.db(), options.dbPoolSize());
     Telemetry telemetry = null;
@@ -338,7 +337,7 @@ public final class AgwpServer implements AutoCloseable {
     }
   }
 
-  void carryOut(String jobChangeId) {
+  public void carryOut(String jobChangeId) {
     jobChanges.startOnly(jobChangeId);
   }
 

@@ -6,6 +6,7 @@ import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.History;
 import dev.agwp.testing.IntendedBreaks;
+import dev.agwp.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.agwp.compat.model;
 
+import dev.agwp.app.Main;
 import dev.agwp.compat.model.archive.HeldReplica;
-import dev.agwp.server.Main;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -89,7 +89,7 @@ final class StoredFilesTest {
         .orThrow();
     Command.run(directory, List.of("git", "config", "core.bare", "false")).orThrow();
     List<String> command = new ArrayList<>(Command.java("-cp", Releases.serverJar(Releases.CURRENT).toAbsolutePath().toString(),
-        "dev.agwp.server.remote.Agwp", "verify", "--checks", "main:checks.yaml", "--allow-unsandboxed", "--key",
+        "dev.agwp.cli.Agwp", "verify", "--checks", "main:checks.yaml", "--allow-unsandboxed", "--key",
         data.writeValue("public_key", directory)));
     command.addAll(List.of(source));
     return Command.run(directory, command).orThrow();

@@ -2,6 +2,7 @@ package dev.agwp.server.http;
 
 import dev.agwp.server.background.Background;
 import dev.agwp.server.background.FileWatchdog;
+import dev.agwp.spec.text.PemFiles;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;

@@ -2,12 +2,12 @@ package dev.agwp.server.testing;
 
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.AgwpServer;
+import dev.agwp.server.AuditOptions;
+import dev.agwp.server.ServerOptions;
 import dev.agwp.server.access.AccessOptions;
 import dev.agwp.server.access.Tokens;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
-import dev.agwp.server.cli.AuditOptions;
-import dev.agwp.server.cli.ServerOptions;
 import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.http.TlsFiles;
 import dev.agwp.server.http.grizzly.AllowedOrigins;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.agwp.spec.Tool;
 import dev.agwp.spec.audit.Event.Field;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.History;
+import dev.agwp.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

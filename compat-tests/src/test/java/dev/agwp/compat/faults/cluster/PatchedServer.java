@@ -82,7 +82,7 @@ public final class PatchedServer {
   private static Path pack(Path classes, Path jar) throws IOException {
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-    manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, "dev.agwp.server.Main");
+    manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, "dev.agwp.app.Main");
     // Not as a file: URL, whose classes a JVM leaves out of an archive.
     manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, jar.toAbsolutePath().getParent().relativize(JAR).toString().replace(" ", "%20"));
     try (OutputStream file = Files.newOutputStream(jar); JarOutputStream entries = new JarOutputStream(file, manifest);

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agwp.server.gate.Check;
+import dev.agwp.checks.file.Check;
 import dev.agwp.server.gate.resource.GateMapper.LabelledJob;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -1,18 +1,18 @@
 package dev.agwp.server.gate.resource;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.server.gate.CheckState;
-import dev.agwp.server.gate.CheckStatus;
-import dev.agwp.server.gate.GateEvaluation;
-import dev.agwp.server.gate.GateEvaluation.Decision;
-import dev.agwp.server.gate.GitCommit;
+import dev.agwp.checks.decision.CheckState;
+import dev.agwp.checks.decision.CheckStatus;
+import dev.agwp.checks.decision.GateEvaluation;
+import dev.agwp.checks.decision.GateEvaluation.Decision;
+import dev.agwp.checks.git.GitCommit;
+import dev.agwp.checks.run.TestSummary;
 import dev.agwp.server.http.message.Timestamps;
 import dev.agwp.server.message.FailedAttempt;
 import dev.agwp.server.message.FailedTest;
 import dev.agwp.server.message.Gate;
 import dev.agwp.server.message.GateCheck;
 import dev.agwp.server.message.TestResults;
-import dev.agwp.spec.check.TestSummary;
 import jakarta.annotation.Nullable;
 import java.time.Duration;
 import java.time.Instant;

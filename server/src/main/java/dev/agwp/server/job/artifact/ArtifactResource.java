@@ -5,6 +5,7 @@ import static dev.agwp.server.problem.ErrorCode.NOT_FOUND;
 import static dev.agwp.server.problem.ErrorCode.PAYLOAD_TOO_LARGE;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.agwp.checks.run.ArtifactName;
 import dev.agwp.server.api.ArtifactsApi;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.http.message.PageToken;
@@ -29,7 +30,6 @@ import dev.agwp.server.problem.Quoted;
 import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
-import dev.agwp.spec.check.ArtifactName;
 import jakarta.annotation.Nullable;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,10 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.agwp.server.http.PemFiles;
 import dev.agwp.server.http.TlsFiles;
 import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.spec.text.PemFiles;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Thorough;
 import java.io.DataInputStream;

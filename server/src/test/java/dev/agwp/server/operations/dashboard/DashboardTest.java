@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.server.AuditOptions;
 import dev.agwp.server.caller.Scope;
-import dev.agwp.server.cli.AuditOptions;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.Signer;

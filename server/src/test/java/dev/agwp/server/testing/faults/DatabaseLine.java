@@ -1,9 +1,9 @@
 package dev.agwp.server.testing.faults;
 
 import dev.agwp.server.AgwpServer;
+import dev.agwp.server.AuditOptions;
+import dev.agwp.server.ServerOptions;
 import dev.agwp.server.access.AccessOptions;
-import dev.agwp.server.cli.AuditOptions;
-import dev.agwp.server.cli.ServerOptions;
 import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.http.grizzly.AllowedOrigins;
 import dev.agwp.server.http.grizzly.Limits;

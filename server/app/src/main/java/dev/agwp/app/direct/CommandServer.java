@@ -1,0 +1,69 @@
+package dev.agwp.app.direct;
+
+import dev.agwp.app.serve.ServeCommand;
+import dev.agwp.cli.client.OwnServer;
+import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.AgwpServer;
+import dev.agwp.server.AuditOptions;
+import dev.agwp.server.ServerOptions;
+import dev.agwp.server.access.AccessOptions;
+import dev.agwp.server.access.OneCaller;
+import dev.agwp.server.http.CallLimits;
+import dev.agwp.server.http.grizzly.AllowedOrigins;
+import dev.agwp.server.http.grizzly.Limits;
+import dev.agwp.server.retention.Retention;
+import dev.agwp.server.storage.CannotOpenDatabase;
+import dev.agwp.server.storage.Database;
+import dev.agwp.server.webhook.Destinations;
+import dev.agwp.spec.Contract;
+import java.io.IOException;
+import java.net.URI;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.LoggerFactory;
+
+/** What a command with {@code --db} calls: the operations of any server, without what a server does by itself (ADR-0043). */
+public final class CommandServer implements OwnServer {
+  private final OneCaller caller = new OneCaller(System.getProperty("user.name"));
+  private final AgwpServer server;
+
+  public CommandServer(String url) throws IOException {
+    CompletableFuture<Contract> contract = CompletableFuture.supplyAsync(Contract::load);
+    ServeCommand.useOneLog();
+    // It warns of each stop.
+    ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger("org.glassfish.grizzly")).setLevel(ch.qos.logback.classic.Level.ERROR);
+    checkSchema(url);
+    server = AgwpServer.start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS,
+        Limits.of(Limits.CONNECTIONS_MAX_DEFAULT, Limits.CONNECTIONS_MAX_DEFAULT), CallLimits.DEFAULT, null, AuditOptions.NONE, Retention.FOR_EVER,
+        Destinations.NONE, false, null, AllowedOrigins.NONE), contract, caller);
+  }
+
+  /** A server makes a database that is not there, and brings an older one up to date. */
+  private static void checkSchema(String url) {
+    try (Database database = AgwpDatabase.openToRead(url)) {
+      if (!database.isCurrent()) {
+        throw new CannotOpenDatabase("--db does not have the schema of this release; use the jar of the newest release that has run on "
+            + "this database", null);
+      }
+    }
+  }
+
+  @Override
+  public URI uri() {
+    return server.uri();
+  }
+
+  @Override
+  public String token() {
+    return caller.token();
+  }
+
+  @Override
+  public void carryOut(String jobChangeId) {
+    server.carryOut(jobChangeId);
+  }
+
+  @Override
+  public void close() {
+    server.close();
+  }
+}

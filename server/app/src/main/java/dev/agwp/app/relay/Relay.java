@@ -1,0 +1,86 @@
+package dev.agwp.app.relay;
+
+import static java.util.stream.Collectors.toSet;
+
+import dev.agwp.cli.client.CallFailed;
+import dev.agwp.cli.client.Server;
+import dev.agwp.spec.Contract;
+import java.io.PrintWriter;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Moves rows from an outbox to a server. A row is deleted only after its job is stored, and its request ID makes a second delivery harmless. */
+final class Relay {
+  /** Polling works through poolers, and unlike NOTIFY it adds no lock to the application's commits. */
+  private static final long POLL_INTERVAL_MS = 50;
+  private static final long RETRY_INTERVAL_MS = 1_000;
+
+  private final String source;
+  private final Server server;
+  private final RelayMetrics metrics;
+  private final PrintWriter log;
+  private final Set<String> knownFields =
+      Contract.load().schema("EnqueueJobRequest").path("properties").propertyStream().map(Map.Entry::getKey).collect(toSet());
+
+  Relay(String source, Server server, RelayMetrics metrics, PrintWriter log) {
+    this.source = source;
+    this.server = server;
+    this.metrics = metrics;
+    this.log = log;
+  }
+
+  /** @throws CallFailed if the server is unavailable or rejects the credential */
+  void runUntilEmpty() throws SQLException {
+    try (Outbox outbox = new Outbox(source)) {
+      boolean more = true;
+      while (more) {
+        more = sendBatch(outbox);
+      }
+    }
+  }
+
+  /** Retries every failure, and reports each cause once. */
+  void runUntilInterrupted() throws InterruptedException {
+    String reported = "";
+    while (true) {
+      try (Outbox outbox = new Outbox(source)) {
+        while (true) {
+          boolean more = sendBatch(outbox);
+          if (more && !reported.isEmpty()) {
+            log.println("The relay is sending again.");
+            reported = "";
+          }
+          Thread.sleep(more ? 0 : POLL_INTERVAL_MS);
+        }
+      } catch (SQLException | CallFailed failed) {
+        String problem = failed instanceof SQLException ofSource ? describe(ofSource) : String.valueOf(failed.getMessage());
+        if (!problem.equals(reported)) {
+          log.println(problem + " Retrying every second.");
+          reported = problem;
+        }
+        Thread.sleep(RETRY_INTERVAL_MS);
+      }
+    }
+  }
+
+  static String describe(SQLException failed) {
+    return "Cannot use the table agwp_outbox: " + String.valueOf(failed.getMessage()).lines().findFirst().orElse("").replaceFirst("[.]?$", ".");
+  }
+
+  /** Returns false if the outbox was empty. */
+  private boolean sendBatch(Outbox outbox) throws SQLException {
+    List<OutboxRow> rows = outbox.take();
+    metrics.read(rows);
+    Delivery delivery = new Delivery(server, knownFields);
+    try {
+      delivery.send(rows);
+    } finally {
+      outbox.settle(delivery.sent(), delivery.errors());
+      metrics.settled(delivery);
+      delivery.errors().forEach((row, error) -> log.println("Row " + row.id() + " is set aside: " + error));
+    }
+    return !rows.isEmpty();
+  }
+}

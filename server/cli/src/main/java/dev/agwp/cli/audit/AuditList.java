@@ -1,0 +1,57 @@
+package dev.agwp.cli.audit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.cli.client.Listing;
+import dev.agwp.cli.client.Server;
+import dev.agwp.cli.output.Table;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code agwp audit list}. */
+@Command(name = "list", description = {
+    "Lists recent audit events, newest last.",
+    "Searches the last " + AuditLog.LOOKED_AT_MAX + " events, or the whole log with --json and no --limit. Requires a credential for all queues."})
+public final class AuditList extends Listing {
+  private static final int DEFAULT_LIMIT = 20;
+
+  @Parameters(arity = "0..1", paramLabel = "TEXT", defaultValue = "",
+      description = "Only events whose line contains this text, such as a job ID, queue, worker or event kind (default: all).")
+  private String text;
+
+  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: " + DEFAULT_LIMIT + ", or all with --json).")
+  private Optional<Integer> specifiedLimit = Optional.empty();
+
+  @Override
+  protected List<JsonNode> items(Server server) {
+    return new AuditLog(server).latest(specifiedLimit.orElse(DEFAULT_LIMIT), this::matches);
+  }
+
+  @Override
+  protected Optional<Stream<JsonNode>> unlimitedItems(Server server) {
+    return specifiedLimit.isPresent() ? Optional.empty() : Optional.of(new AuditLog(server).all().filter(this::matches));
+  }
+
+  private boolean matches(JsonNode event) {
+    return String.join(" ", AuditLog.cells(event)).contains(text);
+  }
+
+  @Override
+  protected String pluralNoun() {
+    return "recent audit events";
+  }
+
+  @Override
+  protected Table table(List<JsonNode> events, Server server) {
+    Set<String> jobIds = events.stream().map(event -> event.path("job_id").asText()).collect(Collectors.toSet());
+    Table table = new Table("TIME", "EVENT", "CALLER", "TARGET", "DETAILS").shortenIds("TARGET", jobIds::contains).truncate("DETAILS", 20)
+        .hide("CALLER").truncate("DETAILS", 10).hide("DETAILS");
+    events.forEach(event -> table.row(AuditLog.cells(event)));
+    return table;
+  }
+}

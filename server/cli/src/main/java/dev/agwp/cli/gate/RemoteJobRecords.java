@@ -1,0 +1,50 @@
+package dev.agwp.cli.gate;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.attestation.AttestationDocument;
+import dev.agwp.checks.decision.JobRecords;
+import dev.agwp.checks.verify.CheckStatement;
+import dev.agwp.cli.client.CallFailed;
+import dev.agwp.cli.client.Server;
+import dev.agwp.cli.jobs.JobsAttestation;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads attestations and the errors of attempts from a server, each once, because neither changes. */
+final class RemoteJobRecords implements JobRecords {
+  /** The highest offset that a log can have. A response from there has the attempt's error and no output. */
+  private static final long END_OF_LOG = 1L << 50;
+
+  private final Server server;
+  private final Map<String, Optional<byte[]>> attestations = new HashMap<>();
+  private final Map<String, Optional<CheckStatement>> statements = new HashMap<>();
+  private final Map<String, Optional<String>> errors = new HashMap<>();
+
+  RemoteJobRecords(Server server) {
+    this.server = server;
+  }
+
+  Optional<byte[]> attestation(JsonNode job) {
+    return attestations.computeIfAbsent(job.path("job_id").asText(), id -> JobsAttestation.download(server, job));
+  }
+
+  @Override
+  public Optional<CheckStatement> statement(JsonNode job) {
+    return statements.computeIfAbsent(job.path("job_id").asText(), id -> attestation(job).map(AttestationDocument::parse).map(CheckStatement::of));
+  }
+
+  @Override
+  public Optional<String> attemptError(String jobId, long attempt) {
+    return errors.computeIfAbsent("/v1/jobs/" + jobId + "/log?attempt=" + attempt + "&offset=" + END_OF_LOG, path -> {
+      try {
+        return Optional.ofNullable(server.get(path).at("/error/reason").textValue());
+      } catch (CallFailed failed) {
+        if (failed.isNotFound()) {
+          return Optional.empty();
+        }
+        throw failed;
+      }
+    });
+  }
+}

@@ -1,0 +1,151 @@
+package dev.agwp.cli.jobs;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.checks.run.SafeFiles;
+import dev.agwp.cli.client.RemoteCommand;
+import dev.agwp.cli.client.Retries;
+import dev.agwp.cli.client.Server;
+import dev.agwp.cli.client.ShortIds;
+import dev.agwp.cli.output.Table;
+import dev.agwp.spec.text.DisplayText;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.UUID;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code agwp jobs artifacts}. */
+@Command(name = "artifacts", description = "Downloads the artifacts of a job's latest attempt, and checks their digests.")
+@SuppressWarnings("NullAway.Init") // picocli sets the fields.
+final class JobsArtifacts extends RemoteCommand {
+  private static final int OUTPUT_LOST = 74;
+
+  @Parameters(index = "0", paramLabel = "JOB", description = ShortIds.JOB_HELP)
+  private String id;
+
+  @Parameters(index = "1..*", paramLabel = "NAME", description = "Only this file, or the files in this directory (default: all).")
+  private List<String> names = List.of();
+
+  @Option(names = {"-o", "--output"}, paramLabel = "DIR", defaultValue = ".",
+      description = "Directory to write to, created if necessary (default: the current directory).")
+  private Path directory;
+
+  @Option(names = "--overwrite", description = "Replace existing files with other content (default: download nothing, and exit with 1).")
+  private boolean overwrite;
+
+  @Option(names = "--list", description = "List the artifacts, and download nothing.")
+  private boolean listOnly;
+
+  @Option(names = "--json", description = "Print one JSON object per artifact, with all fields.")
+  private boolean json;
+
+  @Mixin
+  private Retries retries;
+
+  @Override
+  protected int run(Server server) {
+    id = ShortIds.job(server, id);
+    List<JsonNode> all = ArtifactDownload.list(server, id);
+    List<String> missing = names.stream().filter(name -> all.stream().noneMatch(artifact -> matches(artifact, name))).toList();
+    if (!missing.isEmpty()) {
+      err().println("Job " + id + " has no artifact " + String.join(", ", missing) + ". Use --list without a name to see its artifacts.");
+      return NOT_DONE;
+    }
+    List<JsonNode> selected = all.stream().filter(artifact -> names.isEmpty() || names.stream().anyMatch(name -> matches(artifact, name))).toList();
+    if (listOnly) {
+      printList(selected);
+      return DONE;
+    }
+    if (selected.isEmpty()) {
+      err().println("Job " + id + " has no artifacts.");
+      return NOT_DONE;
+    }
+    try {
+      if (!overwrite && reportConflicts(selected)) {
+        return NOT_DONE;
+      }
+      for (JsonNode artifact : selected) {
+        Path file = download(server, artifact);
+        out().println(json ? Server.text(artifact) : DisplayText.printable(file.normalize().toString()));
+      }
+      return DONE;
+    } catch (IOException unwritable) {
+      // The message of a FileSystemException can be just the path.
+      String why = unwritable instanceof FileSystemException ? unwritable.toString().replace("java.nio.file.", "") : unwritable.getMessage();
+      err().println(DisplayText.printable("Cannot write to " + directory + ": " + why));
+      return OUTPUT_LOST;
+    }
+  }
+
+  /** Returns whether any artifact would replace something else. Checking all of them first avoids a mix of old and new files. */
+  private boolean reportConflicts(List<JsonNode> artifacts) throws IOException {
+    boolean found = false;
+    for (JsonNode artifact : artifacts) {
+      Path file = SafeFiles.resolve(directory, artifact.path("name").asText());
+      if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !ArtifactDownload.isCopy(file, artifact)) {
+        err().println(DisplayText.printable(file.normalize() + " exists and differs from the artifact."));
+        found = true;
+      }
+    }
+    if (found) {
+      err().println("Nothing was downloaded. Specify another --output, or replace these files with --overwrite.");
+    }
+    return found;
+  }
+
+  private static boolean matches(JsonNode artifact, String fileOrDirectory) {
+    return (artifact.path("name").asText() + "/").startsWith(fileOrDirectory.endsWith("/") ? fileOrDirectory : fileOrDirectory + "/");
+  }
+
+  private void printList(List<JsonNode> artifacts) {
+    if (json) {
+      artifacts.forEach(artifact -> out().println(Server.text(artifact)));
+      return;
+    }
+    Table table = new Table("NAME", "BYTES", "KIND", "DIGEST").hide("DIGEST").hide("KIND");
+    artifacts.forEach(each -> table.row(each.path("name").asText(), each.path("size").asText(), each.path("kind").asText(),
+        each.path("digest").asText()));
+    out().println(table.text(command().commandLine().getColorScheme().ansi()));
+    if (artifacts.isEmpty()) {
+      err().println("Job " + id + " has no artifacts.");
+    }
+  }
+
+  private Path download(Server server, JsonNode artifact) throws IOException {
+    Path file = SafeFiles.resolve(directory, artifact.path("name").asText());
+    if (overwrite || !ArtifactDownload.isCopy(file, artifact)) {
+      write(server, artifact, file);
+    }
+    if (artifact.path("executable").asBoolean() && !file.toFile().setExecutable(true, false)) {
+      err().println("Warning: cannot make " + DisplayText.printable(artifact.path("name").asText()) + " executable.");
+    }
+    return file;
+  }
+
+  /** A file gets its name only after its digest is checked, so a failed download neither looks complete nor destroys an existing file. */
+  private void write(Server server, JsonNode artifact, Path file) throws IOException {
+    String draftName = ".agwp-" + UUID.randomUUID() + ".tmp";
+    Path draft = directory.resolve(draftName);
+    try {
+      try (OutputStream content = SafeFiles.create(directory, draftName)) {
+        ArtifactDownload.copy(path -> retries.get(server, path), artifact, content);
+      }
+      SafeFiles.createParents(file);
+      if (overwrite) {
+        Files.move(draft, file, StandardCopyOption.REPLACE_EXISTING);
+      } else {
+        Files.move(draft, file);
+      }
+    } finally {
+      Files.deleteIfExists(draft);
+    }
+  }
+}

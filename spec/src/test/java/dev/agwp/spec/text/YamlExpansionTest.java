@@ -1,0 +1,42 @@
+package dev.agwp.spec.text;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import org.junit.jupiter.api.Test;
+
+final class YamlExpansionTest {
+  @Test
+  void aliases_of_a_long_string_are_rejected() {
+    String yaml = "a0: &a0 " + "x".repeat(10_000) + levels(4, 10);
+
+    assertThatThrownBy(() -> read(yaml)).isInstanceOf(InvalidInputException.class).hasMessageStartingWith("file.yaml:5: the aliases expand to");
+  }
+
+  @Test
+  void aliases_cannot_exceed_the_nesting_limit() {
+    assertThatThrownBy(() -> read("a0: &a0 x" + levels(200, 1))).isInstanceOf(InvalidInputException.class)
+        .hasMessageContaining("more than 100 levels");
+  }
+
+  @Test
+  void a_thousand_entries_can_share_a_large_anchor() {
+    String yaml = "shared: &shared [" + "value, ".repeat(200) + "]\nall: [" + "*shared, ".repeat(1000) + "]";
+
+    assertThat(read(yaml).root().at("/all/999/199").asText()).isEqualTo("value");
+  }
+
+  private static String levels(int count, int aliasesPerLevel) {
+    StringBuilder yaml = new StringBuilder();
+    for (int level = 1; level <= count; level++) {
+      yaml.append("\na%d: &a%d [%s]".formatted(level, level, ("*a" + (level - 1) + ", ").repeat(aliasesPerLevel)));
+    }
+    return yaml.toString();
+  }
+
+  private static YamlDocument read(String yaml) {
+    return YamlDocument.read(new ByteArrayInputStream(yaml.getBytes(UTF_8)), "file.yaml");
+  }
+}
