@@ -29,10 +29,17 @@
   </scm>
 
   <modules>
+    <module>spec/attestation</module>
     <module>spec</module>
-    <module>spec/maven-plugin</module>
-    <module>server</module>
+    <module>spec/checks</module>
+    <module>spec/contract-diff</module>
+    <module>spec/contract-diff/maven-plugin</module>
     <module>sdk-java</module>
+    <module>sdk-java/worker</module>
+    <module>server</module>
+    <module>server/cli</module>
+    <module>server/app</module>
+    <module>sdk-java/it</module>
     <module>sdk-java/spring-boot-starter</module>
     <module>server/dist</module>
     <module>sdk-generated</module>
@@ -96,6 +103,11 @@
 
     <!-- The default tier. The profiles below add the other tiers; CONTRIBUTING.md describes them. -->
     <tests.left.out>ci,thorough</tests.left.out>
+    <!-- The tag of the tests that run after the others, in the modules that have such tests. -->
+    <tests.apart>timed</tests.apart>
+    <tests.in.one>false</tests.in.one>
+    <!-- -Dtest names tests of one module, and the modules that it needs are built on the way. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- The phase that builds the SDKs in sdk-generated and the published poms, and the Extent of PackageSdks. -->
     <sdks.phase>none</sdks.phase>
     <sdks.extent>PACKAGES</sdks.extent>
@@ -162,7 +174,49 @@
       </dependency>
       <dependency>
         <groupId>dev.agwp</groupId>
+        <artifactId>agwp-server</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.agwp</groupId>
+        <artifactId>agwp-sdk-it</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.agwp</groupId>
+        <artifactId>agwp-attestation</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.agwp</groupId>
+        <artifactId>agwp-checks</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.agwp</groupId>
+        <artifactId>agwp-contract-diff</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.agwp</groupId>
         <artifactId>agwp-sdk</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.agwp</groupId>
+        <artifactId>agwp-worker</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.agwp</groupId>
+        <artifactId>agwp-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.agwp</groupId>
+        <artifactId>agwp-app</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -296,6 +350,26 @@
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
+          <!-- A runnable jar is a file of its own, so that other modules depend on the thin jar. -->
+          <configuration>
+            <createDependencyReducedPom>false</createDependencyReducedPom>
+            <filters>
+              <filter>
+                <artifact>*:*</artifact>
+                <excludes>
+                  <exclude>META-INF/*.SF</exclude>
+                  <exclude>META-INF/*.DSA</exclude>
+                  <exclude>META-INF/*.RSA</exclude>
+                  <exclude>META-INF/MANIFEST.MF</exclude>
+                  <exclude>META-INF/LICENSE*</exclude>
+                  <exclude>META-INF/NOTICE*</exclude>
+                  <exclude>META-INF/DEPENDENCIES</exclude>
+                  <exclude>module-info.class</exclude>
+                  <exclude>META-INF/versions/*/module-info.class</exclude>
+                </excludes>
+              </filter>
+            </filters>
+          </configuration>
         </plugin>
         <plugin>
           <!-- This and the next two make what Maven Central takes beside a jar, in the modules that name them. -->
@@ -517,8 +591,10 @@
           <java>
             <includes>
               <include>*/src/*/java/**/*.java</include>
-              <include>spec/maven-plugin/src/*/java/**/*.java</include>
-              <include>sdk-java/spring-boot-starter/src/*/java/**/*.java</include>
+              <include>spec/*/src/*/java/**/*.java</include>
+              <include>spec/contract-diff/maven-plugin/src/*/java/**/*.java</include>
+              <include>server/*/src/*/java/**/*.java</include>
+              <include>sdk-java/*/src/*/java/**/*.java</include>
               <include>sdk-java/spring-boot-starter/sample/src/*/java/**/*.java</include>
               <include>server/dist/src/build/*.java</include>
               <include>compat-tests/bench/src/*/java/**/*.java</include>
@@ -570,6 +646,41 @@
 
   <!-- Where several profiles are active, the later one sets a property. -->
   <profiles>
+    <profile>
+      <!-- Test dependencies are in profiles of this name, so that a build with -Dmaven.test.skip needs none of them. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.assertj</groupId>
+          <artifactId>assertj-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- Of tests that are named, none is run apart. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.apart>none</tests.apart>
+        <tests.in.one>true</tests.in.one>
+      </properties>
+    </profile>
     <profile>
       <!-- The CI tier, which .ci/run activates. -->
       <id>ci</id>

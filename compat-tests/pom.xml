@@ -22,7 +22,6 @@
   </properties>
 
   <dependencies>
-    <!-- With what it needs to read contracts and messages: the SDK brings it without that. -->
     <dependency>
       <groupId>dev.agwp</groupId>
       <artifactId>agwp-spec</artifactId>
@@ -35,9 +34,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- For the tests that run contract-diff. -->
-      <groupId>dk.brics</groupId>
-      <artifactId>automaton</artifactId>
+      <groupId>dev.agwp</groupId>
+      <artifactId>agwp-contract-diff</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -46,11 +49,17 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- It also sets the build order: the tests run the jar of the server. -->
       <groupId>dev.agwp</groupId>
-      <artifactId>agwp-sdk</artifactId>
-      <version>${project.version}</version>
+      <artifactId>agwp-sdk-it</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>dev.agwp</groupId>
@@ -58,7 +67,18 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- For the order of the build: the tests run its jar. -->
+    <!-- Test hosts compile against these two, and run with the jar of the server. -->
+    <dependency>
+      <groupId>dev.agwp</groupId>
+      <artifactId>agwp-app</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>dev.agwp</groupId>
       <artifactId>agwp-server</artifactId>

@@ -39,16 +39,10 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- It also sets the build order: the tests run the jar of the server. -->
       <groupId>dev.agwp</groupId>
-      <artifactId>agwp-sdk</artifactId>
-      <version>${project.version}</version>
+      <artifactId>agwp-sdk-it</artifactId>
       <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <!-- For the order of the build: the tests run its jar. -->
-    <dependency>
-      <groupId>dev.agwp</groupId>
-      <artifactId>agwp-server</artifactId>
       <scope>test</scope>
       <exclusions>
         <exclusion>

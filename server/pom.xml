@@ -9,30 +9,16 @@
   </parent>
   <artifactId>agwp-server</artifactId>
   <name>AGWP server</name>
-  <description>Serves the contract on SQLite or PostgreSQL.</description>
-
-  <properties>
-    <training.flag>-XX:ArchiveClassesAtExit</training.flag>
-    <tests.apart>timed</tests.apart>
-    <tests.in.one>false</tests.in.one>
-  </properties>
+  <description>The service, which serves the contract on SQLite or PostgreSQL. It has no commands.</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.agwp</groupId>
-      <artifactId>agwp-spec</artifactId>
+      <artifactId>agwp-checks</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.agwp</groupId>
-      <artifactId>agwp-spec</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- For the fuzz test of contract-diff. -->
-      <groupId>dk.brics</groupId>
-      <artifactId>automaton</artifactId>
-      <scope>test</scope>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
     </dependency>
     <dependency>
       <groupId>org.glassfish.jersey.containers</groupId>
@@ -65,11 +51,6 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <!-- agwp init reads pyproject.toml. -->
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-toml</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.uuid</groupId>
@@ -183,10 +164,6 @@
       <version>${httpclient.version}</version>
     </dependency>
     <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>jul-to-slf4j</artifactId>
       <version>${slf4j.version}</version>
@@ -202,11 +179,6 @@
       <version>${logstash-encoder.version}</version>
     </dependency>
 
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
@@ -234,11 +206,6 @@
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik-engine</artifactId>
       <version>${jqwik.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -398,140 +365,18 @@
         </executions>
       </plugin>
       <plugin>
-        <artifactId>maven-shade-plugin</artifactId>
+        <!-- The test servers, databases and browser, which the tests of server/app also use. -->
+        <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>runnable-jar</id>
-            <phase>package</phase>
+            <id>testing</id>
             <goals>
-              <goal>shade</goal>
+              <goal>test-jar</goal>
             </goals>
             <configuration>
-              <!-- A file of its own: the thin jar stays what other modules depend on. -->
-              <outputFile>${project.build.directory}/agwp-server.jar</outputFile>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <filters>
-                <filter>
-                  <artifact>*:*</artifact>
-                  <excludes>
-                    <exclude>META-INF/*.SF</exclude>
-                    <exclude>META-INF/*.DSA</exclude>
-                    <exclude>META-INF/*.RSA</exclude>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/LICENSE*</exclude>
-                    <exclude>META-INF/NOTICE*</exclude>
-                    <exclude>META-INF/DEPENDENCIES</exclude>
-                    <exclude>module-info.class</exclude>
-                    <exclude>META-INF/versions/*/module-info.class</exclude>
-                  </excludes>
-                </filter>
-              </filters>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>dev.agwp.server.Main</mainClass>
-                  <manifestEntries>
-                    <Multi-Release>true</Multi-Release>
-                    <Implementation-Version>${product.version}</Implementation-Version>
-                    <!-- sqlite-jdbc loads its library; Java 24 and later warn of that without this line. -->
-                    <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                  </manifestEntries>
-                </transformer>
-              </transformers>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- The commands that call a server, on their own (ADR-0043). CommandJarTest tells of a class that they need and this lacks. -->
-            <id>command-jar</id>
-            <phase>package</phase>
-            <goals>
-              <goal>shade</goal>
-            </goals>
-            <configuration>
-              <outputFile>${project.build.directory}/agwp.jar</outputFile>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <artifactSet>
-                <includes>
-                  <include>dev.agwp:agwp-spec</include>
-                  <include>com.fasterxml.jackson.core:*</include>
-                  <include>com.fasterxml.jackson.dataformat:jackson-dataformat-toml</include>
-                  <include>info.picocli:picocli</include>
-                  <include>org.yaml:snakeyaml</include>
-                </includes>
-              </artifactSet>
-              <filters>
-                <filter>
-                  <artifact>dev.agwp:*</artifact>
-                  <includes>
-                    <include>dev/agwp/attestation/*.class</include>
-                    <include>dev/agwp/server/gate/*.class</include>
-                    <include>dev/agwp/server/gate/init/*.class</include>
-                    <include>dev/agwp/server/gate/land/*.class</include>
-                    <include>dev/agwp/server/remote/*.class</include>
-                    <include>dev/agwp/server/cli/CiCommandFilter*.class</include>
-                    <include>dev/agwp/server/cli/DurationOption.class</include>
-                    <include>dev/agwp/server/cli/InvalidInputException.class</include>
-                    <include>dev/agwp/server/cli/LocalState.class</include>
-                    <include>dev/agwp/server/cli/OwnServer.class</include>
-                    <include>dev/agwp/server/problem/Suggestions.class</include>
-                    <include>dev/agwp/server/cli/ProgressLine.class</include>
-                    <include>dev/agwp/server/cli/Table*.class</include>
-                    <include>dev/agwp/server/cli/TextFile.class</include>
-                    <include>dev/agwp/server/cli/Version.class</include>
-                    <include>dev/agwp/server/cli/YamlDocument*.class</include>
-                    <include>dev/agwp/server/cli/YamlExpansion*.class</include>
-                    <include>dev/agwp/server/http/PemFiles.class</include>
-                    <include>dev/agwp/spec/check/*.class</include>
-                    <include>dev/agwp/spec/diff/gate/Terminal.class</include>
-                    <include>dev/agwp/spec/Contract*.class</include>
-                    <include>dev/agwp/spec/Trees*.class</include>
-                    <include>dev/agwp/spec/openapi.*</include>
-                  </includes>
-                  <excludes>
-                    <exclude>**/TrainCommand.class</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>*:*</artifact>
-                  <excludes>
-                    <exclude>META-INF/**</exclude>
-                    <exclude>module-info.class</exclude>
-                  </excludes>
-                </filter>
-              </filters>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>dev.agwp.server.remote.Agwp</mainClass>
-                  <manifestEntries>
-                    <Implementation-Version>${product.version}</Implementation-Version>
-                  </manifestEntries>
-                </transformer>
-              </transformers>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- The archive with which the server starts faster (ADR-0046). It starts without, too: a JVM that makes none fails no build. -->
-            <id>class-data-archive</id>
-            <phase>package</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <arguments>
-                <argument>${training.flag}=${project.build.directory}/agwp-server.jsa</argument>
-                <argument>-jar</argument>
-                <argument>${project.build.directory}/agwp-server.jar</argument>
-                <argument>train</argument>
-              </arguments>
-              <outputFile>${project.build.directory}/training.log</outputFile>
-              <successCodes>0,1</successCodes>
+              <includes>
+                <include>dev/agwp/server/**</include>
+              </includes>
             </configuration>
           </execution>
         </executions>
@@ -541,13 +386,27 @@
 
   <profiles>
     <profile>
-      <id>aot-cache</id>
+      <id>tests</id>
       <activation>
-        <jdk>[25,)</jdk>
+        <property>
+          <name>maven.test.skip</name>
+          <value>!true</value>
+        </property>
       </activation>
-      <properties>
-        <training.flag>-XX:AOTCacheOutput</training.flag>
-      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>dev.agwp</groupId>
+          <artifactId>agwp-spec</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- For the fuzz test of contract-diff. -->
+          <groupId>dev.agwp</groupId>
+          <artifactId>agwp-contract-diff</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
     </profile>
     <profile>
       <!-- For compat-tests/fuzz/run alone. -->
@@ -560,75 +419,6 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
-    </profile>
-    <profile>
-      <!-- Of tests that are named, none is run apart. -->
-      <id>named-tests</id>
-      <activation>
-        <property>
-          <name>test</name>
-        </property>
-      </activation>
-      <properties>
-        <tests.apart>none</tests.apart>
-        <tests.in.one>true</tests.in.one>
-      </properties>
-    </profile>
-    <profile>
-      <!-- mvn -q -DskipTests -Pdist -pl server -am package: what is handed out beside the jars. -->
-      <id>dist</id>
-      <activation>
-        <!-- For the SBOM that .ci/vulnerabilities reads. -->
-        <property>
-          <name>env.CI</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.cyclonedx</groupId>
-            <artifactId>cyclonedx-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>sbom</id>
-                <phase>prepare-package</phase>
-                <goals>
-                  <goal>makeBom</goal>
-                </goals>
-                <configuration>
-                  <projectType>application</projectType>
-                  <outputName>agwp-server.cdx</outputName>
-                  <outputFormat>json</outputFormat>
-                  <includeProvidedScope>false</includeProvidedScope>
-                  <skipAttach>true</skipAttach>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- Of this plugin, since it runs after those that make jars. A jar with a version in its name does not run by itself. -->
-                <id>checksums</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>sh</executable>
-                  <workingDirectory>${project.build.directory}</workingDirectory>
-                  <arguments>
-                    <argument>-c</argument>
-                    <argument>LC_ALL=C ls | grep -Ex 'agwp[a-z-]*[.](jar|cdx[.]json)' | xargs sha256sum > SHA256SUMS</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

@@ -9,49 +9,25 @@
   </parent>
   <artifactId>agwp-spec</artifactId>
   <name>AGWP contract</name>
-  <description>The contract, its history and the tools that read it.</description>
+  <description>The contract, Protobuf transcoding, the audit format and readers for the files of users.</description>
 
   <properties>
-    <!-- Of contract-diff, as its option of this name. -->
-    <format>table</format>
-    <!-- The module descriptor is added to the jar, and a second build would find it there. -->
-    <maven.jar.forceCreation>true</maven.jar.forceCreation>
     <skipTests>false</skipTests>
-    <!-- -Dtest names tests of the module a developer works on; this one is built on the way there. -->
-    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>dev.agwp</groupId>
+      <artifactId>agwp-attestation</artifactId>
+    </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
     </dependency>
     <dependency>
+      <!-- Only the server transcodes, so the commands do not carry it. -->
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
-    </dependency>
-    <dependency>
-      <!-- For contract-diff alone. -->
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <!-- Optional, so that the server and the SDKs do not inherit them. maven-plugin and server/dist list them again. -->
-    <dependency>
-      <groupId>dk.brics</groupId>
-      <artifactId>automaton</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>io.swagger.parser.v3</groupId>
-      <artifactId>swagger-parser-v2-converter</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <!-- Without a provider, SLF4J prints a warning when the converter loads. -->
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-nop</artifactId>
-      <version>${slf4j.version}</version>
-      <scope>runtime</scope>
       <optional>true</optional>
     </dependency>
   </dependencies>
@@ -111,26 +87,6 @@
             </configuration>
           </execution>
           <execution>
-            <!-- mvn -q -pl spec process-classes exec:java@contract-diff -->
-            <id>contract-diff</id>
-            <configuration>
-              <mainClass>dev.agwp.spec.diff.gate.WorkingContractDiff</mainClass>
-              <arguments>
-                <argument>${project.basedir}/released</argument>
-                <argument>${format}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- See contract-diff/measurements.md. -->
-            <id>measure</id>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <classpathScope>test</classpathScope>
-              <commandlineArgs>-cp %classpath dev.agwp.spec.diff.Measure ${measure}</commandlineArgs>
-            </configuration>
-          </execution>
-          <execution>
             <!-- Of the profile below. -->
             <id>cut-release</id>
             <configuration>
@@ -141,63 +97,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.moditect</groupId>
-        <artifactId>moditect-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <artifactId>maven-shade-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>runnable-jar</id>
-            <phase>package</phase>
-            <goals>
-              <goal>shade</goal>
-            </goals>
-            <configuration>
-              <!-- The gate for other people's contracts; the thin jar stays what other modules depend on. -->
-              <outputFile>${project.build.directory}/contract-diff.jar</outputFile>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <filters>
-                <filter>
-                  <artifact>*:*</artifact>
-                  <excludes>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/LICENSE*</exclude>
-                    <exclude>META-INF/NOTICE*</exclude>
-                    <exclude>module-info.class</exclude>
-                    <exclude>META-INF/versions/*/module-info.class</exclude>
-                  </excludes>
-                </filter>
-              </filters>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>dev.agwp.spec.diff.gate.ContractDiffCommand</mainClass>
-                  <manifestEntries>
-                    <Multi-Release>true</Multi-Release>
-                    <Implementation-Version>${product.version}</Implementation-Version>
-                  </manifestEntries>
-                </transformer>
-              </transformers>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-source-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <artifactId>maven-javadoc-plugin</artifactId>
-        <configuration>
-          <!-- It is published for the sake of dev.agwp.attestation, which users of the SDK for Java get. -->
-          <excludePackageNames>dev.agwp.spec:dev.agwp.spec.*</excludePackageNames>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>flatten-maven-plugin</artifactId>
       </plugin>
     </plugins>
   </build>
@@ -214,33 +113,9 @@
       </activation>
       <dependencies>
         <dependency>
-          <groupId>org.junit.jupiter</groupId>
-          <artifactId>junit-jupiter</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.assertj</groupId>
-          <artifactId>assertj-core</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <!-- A second opinion beside our own comparison. -->
-          <groupId>org.openapitools.openapidiff</groupId>
-          <artifactId>openapi-diff-core</artifactId>
-          <version>2.1.7</version>
-          <scope>test</scope>
-        </dependency>
-        <!-- openapi-diff needs these two, which the converter's exclusions remove. -->
-        <dependency>
-          <groupId>io.swagger</groupId>
-          <artifactId>swagger-parser-safe-url-resolver</artifactId>
-          <version>1.0.76</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.swagger.parser.v3</groupId>
-          <artifactId>swagger-parser-safe-url-resolver</artifactId>
-          <version>${swagger-parser.version}</version>
+          <!-- For CommandReference. -->
+          <groupId>info.picocli</groupId>
+          <artifactId>picocli</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>
@@ -303,7 +178,7 @@
                 </goals>
                 <configuration>
                   <skip>${skipTests}</skip>
-                  <mainClass>dev.agwp.spec.Tool</mainClass>
+                  <mainClass>dev.agwp.testing.Tool</mainClass>
                   <classpathScope>test</classpathScope>
                 </configuration>
               </execution>

@@ -25,7 +25,7 @@
       <artifactId>agwp-server-runnable</artifactId>
       <version>${project.version}</version>
       <scope>system</scope>
-      <systemPath>${project.basedir}/../../server/target/agwp-server.jar</systemPath>
+      <systemPath>${project.basedir}/../../server/app/target/agwp-server.jar</systemPath>
     </dependency>
     <!-- The SDK for Java with all it brings, whose worker is measured in a process of its own. -->
     <dependency>
@@ -33,7 +33,7 @@
       <artifactId>agwp-sdk-runnable</artifactId>
       <version>${project.version}</version>
       <scope>system</scope>
-      <systemPath>${project.basedir}/../../sdk-java/target/ag-worker.jar</systemPath>
+      <systemPath>${project.basedir}/../../sdk-java/worker/target/ag-worker.jar</systemPath>
     </dependency>
     <dependency>
       <groupId>io.zonky.test</groupId>

@@ -531,11 +531,11 @@ def reject_local_names(output: Path, temporary: Path) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("server_jar", type=Path, help="server/target/agwp-server.jar of a checkout in which sdk-java is built too")
+    parser.add_argument("server_jar", type=Path, help="server/app/target/agwp-server.jar of a checkout in which sdk-java is built too")
     parser.add_argument("--postgresql", type=Path, default=Path("/usr/lib/postgresql/15/bin"), help="PostgreSQL's programs (default: %(default)s)")
     arguments = parser.parse_args()
     jar = arguments.server_jar.resolve()
-    worker_jar = jar.parents[2] / "sdk-java/target/ag-worker.jar"
+    worker_jar = jar.parents[2] / "sdk-java/worker/target/ag-worker.jar"
     schema = newest_migration(jar)
     target = Path(__file__).resolve().parent / f"{schema:04d}"
     if target.exists():

@@ -78,7 +78,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <environmentVariables>
-            <AGWP_SERVER_JAR>${project.basedir}/../../server/target/agwp-server.jar</AGWP_SERVER_JAR>
+            <AGWP_SERVER_JAR>${project.basedir}/../../server/app/target/agwp-server.jar</AGWP_SERVER_JAR>
           </environmentVariables>
         </configuration>
       </plugin>
@@ -138,16 +138,10 @@
           </exclusions>
         </dependency>
         <dependency>
+          <!-- It also sets the build order: the tests run the jar of the server. -->
           <groupId>dev.agwp</groupId>
-          <artifactId>agwp-sdk</artifactId>
-          <version>${project.version}</version>
+          <artifactId>agwp-sdk-it</artifactId>
           <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <!-- For the build order: the tests run the server's jar. -->
-        <dependency>
-          <groupId>dev.agwp</groupId>
-          <artifactId>agwp-server</artifactId>
           <scope>test</scope>
           <exclusions>
             <exclusion>

@@ -21,27 +21,19 @@
   <dependencies>
     <dependency>
       <groupId>dev.agwp</groupId>
-      <artifactId>agwp-server</artifactId>
+      <artifactId>agwp-app</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.agwp</groupId>
-      <artifactId>agwp-sdk</artifactId>
+      <artifactId>agwp-contract-diff</artifactId>
     </dependency>
     <dependency>
-      <!-- Optional in the SDK, but bundled in ag-worker and ag-lease. -->
+      <!-- Optional in agwp-worker, but bundled in ag-worker and ag-lease. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
       <version>${slf4j.version}</version>
     </dependency>
-    <!-- Optional in agwp-spec, but bundled in contract-diff. -->
-    <dependency>
-      <groupId>dk.brics</groupId>
-      <artifactId>automaton</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.swagger.parser.v3</groupId>
-      <artifactId>swagger-parser-v2-converter</artifactId>
-    </dependency>
+    <!-- Optional in their modules, but bundled in agwp and contract-diff. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
@@ -77,11 +69,11 @@
                 <delete includeemptydirs="true">
                   <fileset dir="${project.build.directory}" includes="agwp/**,agwp-*-bin.tar.gz"/>
                 </delete>
-                <command name="agwp" module="server"/>
-                <command name="agwp-server" module="server"/>
-                <command name="ag-worker" module="sdk-java"/>
-                <command name="ag-lease" module="sdk-java"/>
-                <command name="contract-diff" module="spec"/>
+                <command name="agwp" module="server/cli"/>
+                <command name="agwp-server" module="server/app"/>
+                <command name="ag-worker" module="sdk-java/worker"/>
+                <command name="ag-lease" module="sdk-java/worker"/>
+                <command name="contract-diff" module="spec/contract-diff"/>
                 <fixcrlf srcdir="${dist.directory}/bin" includes="*.cmd" eol="crlf"/>
                 <chmod dir="${dist.directory}/bin" includes="*" perm="755"/>
                 <copy file="${project.basedir}/src/lib/train.sh" todir="${dist.directory}/lib"/>
@@ -129,6 +121,7 @@
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
+              <includeScope>runtime</includeScope>
               <excludeGroupIds>dev.agwp</excludeGroupIds>
               <includes>**/*LICENSE*,**/*NOTICE*,**/license.txt</includes>
               <outputDirectory>${dist.directory}/licenses</outputDirectory>

@@ -71,7 +71,7 @@ runs:
           cd "$GITHUB_ACTION_PATH/../.." || exit
           # The variable CI would activate the profile for AGWP's own checks.
           env -u CI mvn --batch-mode --quiet -DskipTests -Dspotless.check.skip -pl server -am package
-          cp server/target/agwp.jar "$JAR"
+          cp server/cli/target/agwp.jar "$JAR"
         fi
     # A separate step, because actions/cache saves nothing when a failed check fails the job.
     - if: steps.tool.outputs.cache-key && steps.cache.outputs.cache-hit != 'true'

@@ -27,7 +27,7 @@ build() {
   sources | tar -cf - -T - | tar -xf - -C "$scratch"
   # The variable CI would activate the profile for AGWP's own checks.
   (cd "$scratch/spec" && unset CI && mvn --batch-mode --quiet -Dmaven.test.skip package) || fail 'the build failed; see the Maven output above.'
-  mv -f "$scratch/spec/target/contract-diff.jar" "$jar"
+  mv -f "$scratch/spec/contract-diff/target/contract-diff.jar" "$jar"
 }
 
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/agwp

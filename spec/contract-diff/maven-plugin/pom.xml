@@ -6,7 +6,7 @@
     <groupId>dev.agwp</groupId>
     <artifactId>agwp</artifactId>
     <version>2.0.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>contract-diff-maven-plugin</artifactId>
   <packaging>maven-plugin</packaging>
@@ -20,22 +20,12 @@
   <properties>
     <plugin-tools.version>3.16.0</plugin-tools.version>
     <skipTests>false</skipTests>
-    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.agwp</groupId>
-      <artifactId>agwp-spec</artifactId>
-    </dependency>
-    <!-- These two are optional in agwp-spec. -->
-    <dependency>
-      <groupId>dk.brics</groupId>
-      <artifactId>automaton</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.swagger.parser.v3</groupId>
-      <artifactId>swagger-parser-v2-converter</artifactId>
+      <artifactId>agwp-contract-diff</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.maven</groupId>
@@ -67,7 +57,7 @@
 
   <profiles>
     <profile>
-      <!-- mvn -pl spec/maven-plugin -am verify -Dthorough -->
+      <!-- mvn -pl spec/contract-diff/maven-plugin -am verify -Dthorough -->
       <id>thorough</id>
       <activation>
         <property>

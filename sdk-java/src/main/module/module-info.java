@@ -1,6 +1,6 @@
-/** The client of AGWP, its worker and a server for tests. ag-worker and ag-lease are jars of their own, and no part of what this offers. */
+/** The client of AGWP, its worker and a server for tests. */
 module dev.agwp.sdk {
-  requires transitive agwp.spec;
+  requires transitive dev.agwp.attestation;
   requires transitive com.fasterxml.jackson.databind;
   requires transitive java.net.http;
   requires transitive java.sql;

@@ -1,5 +1,5 @@
-import dev.agwp.server.Main;
-import dev.agwp.server.remote.CompletionCommand;
+import dev.agwp.app.Main;
+import dev.agwp.cli.CompletionCommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Constructor;
@@ -18,7 +18,7 @@ final class WriteCompletions {
     CommandLine contractDiff = diffCommand("ContractDiffCommand")
         .addSubcommand("changelog", diffCommand("ChangelogCommand"))
         .addSubcommand("lint", diffCommand("LintCommand"));
-    for (CommandLine command : List.of(Main.commandLine(), command("dev.agwp.server.remote.Agwp"), command("dev.agwp.sdk.worker.AgWorker"),
+    for (CommandLine command : List.of(Main.commandLine(), command("dev.agwp.cli.Agwp"), command("dev.agwp.sdk.worker.AgWorker"),
         command("dev.agwp.sdk.worker.AgLease"), contractDiff)) {
       String name = command.getCommandName();
       // picocli turns off the fallback to file names, which the arguments of contract-diff, ag-worker and ag-lease need.

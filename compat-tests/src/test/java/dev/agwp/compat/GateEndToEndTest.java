@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 @CiTier
 @Timeout(300)
 final class GateEndToEndTest {
-  private static final Path AGWP = Path.of("../server/target/agwp.jar").toAbsolutePath();
-  private static final Path WORKER = Path.of("../sdk-java/target/ag-worker.jar").toAbsolutePath();
+  private static final Path AGWP = Path.of("../server/cli/target/agwp.jar").toAbsolutePath();
+  private static final Path WORKER = Path.of("../sdk-java/worker/target/ag-worker.jar").toAbsolutePath();
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String CHECKS = """
       checks:

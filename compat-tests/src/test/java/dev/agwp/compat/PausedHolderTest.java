@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The story of ADR-0021 with real processes: a holder is stopped past its lease, another takes the paths, and the first wakes up. */
 @CiTier
 final class PausedHolderTest {
-  private static final Path AG_LEASE = Path.of("../sdk-java/target/ag-lease.jar");
+  private static final Path AG_LEASE = Path.of("../sdk-java/worker/target/ag-lease.jar");
   private static final String DIGEST = "sha256:" + "ab".repeat(32);
 
   @TempDir

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @CiTier
 final class PausedWorkerTest {
-  private static final Path WORKER = Path.of("../sdk-java/target/ag-worker.jar");
+  private static final Path WORKER = Path.of("../sdk-java/worker/target/ag-worker.jar");
 
   @TempDir
   private Path folder;

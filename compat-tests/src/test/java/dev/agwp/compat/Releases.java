@@ -55,7 +55,7 @@ public final class Releases {
   }
 
   public static Path serverJar(String release) {
-    return release.equals(CURRENT) ? Path.of("../server/target/agwp-server.jar") : Release.of(release).serverJar();
+    return release.equals(CURRENT) ? Path.of("../server/app/target/agwp-server.jar") : Release.of(release).serverJar();
   }
 
   /** The options with which the server of a release accepts the same calls as a {@link HostedServer}. */
@@ -64,6 +64,6 @@ public final class Releases {
   }
 
   public static Path workerJar(String release) {
-    return release.equals(CURRENT) ? Path.of("../sdk-java/target/ag-worker.jar") : Release.of(release).workerJar();
+    return release.equals(CURRENT) ? Path.of("../sdk-java/worker/target/ag-worker.jar") : Release.of(release).workerJar();
   }
 }

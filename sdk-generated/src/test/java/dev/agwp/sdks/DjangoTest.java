@@ -98,7 +98,7 @@ final class DjangoTest {
     String cleanup = "trap 'kill $(jobs -p) 2> /dev/null || true' EXIT\n";
     ProcessBuilder process = new ProcessBuilder("timeout", "600", "bash", "-ec", cleanup + script).directory(project.toFile());
     process.environment().putAll(Map.of("DJANGO", DJANGO.toString(), "PIP_CONSTRAINT", "constraints.txt", "JAVA", Command.ofJdk("java"),
-        "SERVER_JAR", System.getProperty("agwp.server.jar", MODULE.resolveSibling("server/target/agwp-server.jar").toString())));
+        "SERVER_JAR", System.getProperty("agwp.server.jar", MODULE.resolveSibling("server/app/target/agwp-server.jar").toString())));
     process.environment().putAll(environment);
     Command.Finished finished = Command.run(process);
     assertThat(finished.status()).as("%s%n%s", script, finished.output()).isZero();

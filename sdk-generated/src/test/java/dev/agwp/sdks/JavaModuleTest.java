@@ -44,7 +44,7 @@ final class JavaModuleTest {
           "-m", "app/app.Main", server.uri().toString(), "modular")));
 
       assertThat(program.output().lines())
-          .containsExactly("automatic, which jlink refuses: []", "listed: done", "raw: succeeded", "guard: true", "evidence: agwp.spec");
+          .containsExactly("automatic, which jlink refuses: []", "listed: done", "raw: succeeded", "guard: true", "evidence: dev.agwp.attestation");
     }
   }
 }

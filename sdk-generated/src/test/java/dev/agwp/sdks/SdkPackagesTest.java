@@ -67,7 +67,7 @@ final class SdkPackagesTest {
         ServerProcess tlsServer = ServerProcess.startWith(ofTls,
             "--tls-cert", authority.certificate().toString(), "--tls-key", authority.key().toString())) {
       Finished tests = sdk.toolchain().run(command, Map.of("AGWP_SERVER", server.uri().toString(),
-          "AGWP_SERVER_JAR", MODULE.resolveSibling("server/target/agwp-server.jar").toString(),
+          "AGWP_SERVER_JAR", MODULE.resolveSibling("server/app/target/agwp-server.jar").toString(),
           "AGWP_TLS_SERVER", tlsServer.uri().toString(), "AGWP_TLS_CA", authority.ca().toString(),
           "AGWP_TEST_CERT", authority.certificate().toString(), "AGWP_TEST_KEY", authority.key().toString(),
           "AGWP_TEST_ELAPSED_TIME", String.valueOf(Thorough.ASKED)));

@@ -24,7 +24,7 @@ public final class CommandReference {
 
   /** Fails unless the region of a page in server/docs has this content. With {@code -DupdateDocs}, writes the content first. */
   public static void assertUpToDate(String page, String region, String markdown) throws IOException {
-    Path file = Path.of("../server/docs", page);
+    Path file = Checkout.path("server/docs", page);
     String begin = "<!-- begin generated: " + region + " -->\n\n";
     String end = "<!-- end generated: " + region + " -->";
     String text = Files.readString(file);

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** The entries of {@code spec/intended-breaks.yaml}, which are the only differences that the compatibility gate accepts. */
 public final class IntendedBreaks {
-  private static final Path SPEC = Path.of("../spec");
+  private static final Path SPEC = Checkout.path("spec");
   private static final Set<String> CHECKS =
       Set.of("contract", "proto", "matrix", "replay", "java", "kotlin", "python", "typescript", "go", "rust");
 

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Assumptions;
 
 /** Programs other than Java that tests call. */
 public final class Tool {
-  private static final Path LINT = Path.of("lint");
-  private static final Path INSTALLED = Path.of("target", "lint");
+  private static final Path LINT = Checkout.path("spec/lint");
+  private static final Path INSTALLED = Checkout.path("spec/target/lint");
 
   private static final String PYTHON = "python3";
   private static final String PYTHON_SKIPPED = "The test of the audit vectors by Python is skipped: python3 is not on the PATH.";

@@ -48,10 +48,10 @@ public final class Bench implements Callable<Integer> {
   private boolean list;
 
   @Option(names = "--server", paramLabel = "JAR", description = "The agwp-server.jar to measure (default: the checkout's).")
-  private Path server = Path.of("../../server/target/agwp-server.jar").toAbsolutePath();
+  private Path server = Path.of("../../server/app/target/agwp-server.jar").toAbsolutePath();
 
   @Option(names = "--sdk", paramLabel = "JAR", description = "The ag-worker.jar to measure (default: the checkout's).")
-  private Path sdk = Path.of("../../sdk-java/target/ag-worker.jar").toAbsolutePath();
+  private Path sdk = Path.of("../../sdk-java/worker/target/ag-worker.jar").toAbsolutePath();
 
   @Option(names = "--start-up-against", paramLabel = "JAR", description = "Also time the start-up of this agwp-server.jar, in turns.")
   private Optional<Path> otherServer = Optional.empty();

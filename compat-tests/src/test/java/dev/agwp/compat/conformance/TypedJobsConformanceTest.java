@@ -239,7 +239,7 @@ public final class TypedJobsConformanceTest extends DrivenWorker {
     }
 
     Path checksFile = Files.writeString(directory.resolve("checks.yaml"), checks);
-    assertThat(Command.run(Path.of("."), Command.java("-jar", "../server/target/agwp.jar", "verify", attestations.toString(), "--checks",
+    assertThat(Command.run(Path.of("."), Command.java("-jar", "../server/cli/target/agwp.jar", "verify", attestations.toString(), "--checks",
         checksFile.toString(), "--commit", COMMIT, "--key", TestKey.ED25519.publicPem().toString(), "--key", TestKey.P256.publicPem().toString(),
         "--allow-unsandboxed")).orThrow()).contains("Verified");
   }

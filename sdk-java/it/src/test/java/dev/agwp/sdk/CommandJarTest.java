@@ -3,6 +3,7 @@ package dev.agwp.sdk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.sdk.testing.ServerProcess;
+import dev.agwp.testing.Checkout;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code agwp.jar}. Here, since it is made after the server's tests. */
 @CiTier
 final class CommandJarTest {
-  private static final Path JAR = Path.of("../server/target/agwp.jar");
+  private static final Path JAR = Checkout.path("server/cli/target/agwp.jar");
   private static final long BYTES_MAX = 4 * 1024 * 1024;
 
   private static ServerProcess server;

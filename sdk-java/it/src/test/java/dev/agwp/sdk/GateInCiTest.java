@@ -9,6 +9,7 @@ import dev.agwp.sdk.Queries.ListJobsQuery;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.sdk.testing.SharedServer;
+import dev.agwp.testing.Checkout;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
@@ -35,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the scripts in server/gate as a CI runner would. This test is in the SDK module because it needs agwp.jar and ag-worker. */
 @CiTier
 final class GateInCiTest {
-  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+  private static final Path ROOT = Checkout.ROOT;
   private static final Path RECIPES = ROOT.resolve("server/gate");
 
   private final Path directory;
@@ -71,7 +72,7 @@ final class GateInCiTest {
         """);
     event.putAll(Map.of("GITHUB_BASE_REF", "main", "CI_MERGE_REQUEST_TARGET_BRANCH_NAME", "main"));
     context.put("github.event.repository.default_branch", "main");
-    Files.createSymbolicLink(project.resolve("tools/agwp.jar"), ROOT.resolve("server/target/agwp.jar"));
+    Files.createSymbolicLink(project.resolve("tools/agwp.jar"), ROOT.resolve("server/cli/target/agwp.jar"));
     context.put("vars.AGWP_SERVER", SharedServer.uri().toString());
     context.put("inputs.jar", "tools/agwp.jar");
   }
@@ -234,7 +235,7 @@ final class GateInCiTest {
   @Test
   void action_authenticates_with_the_documented_scopes_and_times_out() throws IOException {
     String database = "jdbc:sqlite:" + directory.resolve("agwp.db");
-    try (ServerProcess server = ServerProcess.start(ROOT.resolve("server/target/agwp-server.jar"), database)) {
+    try (ServerProcess server = ServerProcess.start(ROOT.resolve("server/app/target/agwp-server.jar"), database)) {
       String token = ServerProcess.command("token", "create", "--db", database, "--principal", "ci", "--scope", "enqueue,read,operate",
           "--queue", queue).orThrow().lines().filter(line -> line.startsWith("agwp_")).findFirst().orElseThrow();
       context.putAll(Map.of("vars.AGWP_SERVER", server.uri().toString(), "secrets.AGWP_TOKEN", token, "inputs.timeout", "3s"));

@@ -11,6 +11,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Webhooks;
+import dev.agwp.testing.Checkout;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.io.IOException;
@@ -77,7 +78,7 @@ final class RemoteCommandsTest {
     String unwanted = aJob("imports");
     api.post("/v1/leases", "{\"repo\": \"acme/site\", \"paths\": [\"docs/\"], \"holder\": \"alice\"}").ok();
 
-    Iterator<String> tasks = TASK.matcher(Files.readString(Path.of("docs/cli.md"))).results().map(row -> row.group(1)).iterator();
+    Iterator<String> tasks = TASK.matcher(Files.readString(Checkout.path("server/docs/cli.md"))).results().map(row -> row.group(1)).iterator();
 
     assertThat(run(tasks.next())).contains("is reachable", "calls without a fencing token in the last 30 days by local|w7", "audit log");
     assertThat(run(tasks.next())).contains(stuck, "local|w7", "active ").doesNotContain(dead);

@@ -28,7 +28,7 @@ final class CanonicalJsonTest {
 
   @TestFactory
   Stream<DynamicTest> published_vectors_match() throws IOException {
-    JsonNode vectors = JSON.readTree(Path.of("canonical-json-vectors.json").toFile()).get("vectors");
+    JsonNode vectors = JSON.readTree(Path.of("../canonical-json-vectors.json").toFile()).get("vectors");
     assertThat(vectors).isNotEmpty();
     return StreamSupport.stream(vectors.spliterator(), false).map(vector -> dynamicTest(vector.get("name").textValue(), () -> {
       JsonNode input = JSON.readTree(vector.get("input").textValue());

@@ -1,5 +1,6 @@
 package dev.agwp.sdk.testing;
 
+import dev.agwp.testing.Checkout;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import dev.agwp.testing.JavaProgram;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 
 /** A server as its users run it: a process of its own, by default the one of this build on a free port, with an empty SQLite file. */
 public final class ServerProcess implements AutoCloseable {
-  private static final Path JAR = Path.of(System.getProperty("agwp.server.jar", "../server/target/agwp-server.jar"));
+  private static final Path JAR = Checkout.path(System.getProperty("agwp.server.jar", "server/app/target/agwp-server.jar"));
 
   private final Serving serving;
 
@@ -68,7 +69,7 @@ public final class ServerProcess implements AutoCloseable {
 
   private static void requireBuilt(Path jar) {
     if (!jar.toFile().isFile()) {
-      throw new IllegalStateException(jar + " is missing: run mvn verify in the root folder, or mvn -pl sdk-java -am verify");
+      throw new IllegalStateException(jar + " is missing: run mvn verify in the root folder, or mvn -pl sdk-java/it -am verify");
     }
   }
 

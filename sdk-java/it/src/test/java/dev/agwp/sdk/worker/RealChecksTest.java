@@ -14,6 +14,7 @@ import dev.agwp.sdk.testing.JobLogs;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.sdk.testing.SharedServer;
 import dev.agwp.sdk.worker.process.ProcessTreeTest;
+import dev.agwp.testing.Checkout;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
@@ -178,7 +179,7 @@ final class RealChecksTest {
   @Test
   @Thorough
   void command_prints_a_gigabyte_with_small_heaps() {
-    List<String> program = new ArrayList<>(ServerProcess.program(Path.of("../server/target/agwp-server.jar")));
+    List<String> program = new ArrayList<>(ServerProcess.program(Checkout.path("server/app/target/agwp-server.jar")));
     program.addAll(1, List.of(SMALL_HEAP, "-XX:+ExitOnOutOfMemoryError"));
     try (ServerProcess server = ServerProcess.start(program, "jdbc:sqlite:" + directory.resolve("agwp.db"));
         AgwpClient own = AgwpClient.builder(server.uri()).build()) {

@@ -1,9 +1,9 @@
 package dev.agwp.app.relay;
 
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -16,7 +16,7 @@ final class Outboxes {
 
   static TestDatabase ofSameKindAs(TestDatabase database) throws IOException {
     List<String> tables = Pattern.compile("(?s)create table agwp_outbox .*?\\);\n(create index[^\n]*)?")
-        .matcher(Files.readString(Path.of("docs/outbox.md"))).results().map(match -> match.group()).toList();
+        .matcher(Files.readString(Checkout.path("server/docs/outbox.md"))).results().map(match -> match.group()).toList();
     TestDatabase application = database.empty();
     application.change(tables.get(database.isPostgresql() ? 1 : 0));
     return application;

@@ -8,6 +8,7 @@ import com.nimbusds.jose.util.JSONObjectUtils;
 import dev.agwp.app.AgwpCommand;
 import dev.agwp.app.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
+import dev.agwp.testing.Checkout;
 import dev.agwp.testing.CiTier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -113,7 +114,7 @@ final class OidcRecipesTest {
   }
 
   private static String section(String heading) throws IOException {
-    return find(Files.readString(Path.of("docs/oidc.md")), "(?s)\n## " + heading + "\n(.*?)(?:\n## |\\z)");
+    return find(Files.readString(Checkout.path("server/docs/oidc.md")), "(?s)\n## " + heading + "\n(.*?)(?:\n## |\\z)");
   }
 
   private static String find(String text, String regex) {

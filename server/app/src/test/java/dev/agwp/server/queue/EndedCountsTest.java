@@ -9,6 +9,7 @@ import dev.agwp.app.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.testing.Checkout;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -279,6 +280,6 @@ final class EndedCountsTest {
 
   private static String script(TestDatabase database, String file) throws IOException {
     String kind = database.isPostgresql() ? "postgresql" : "sqlite";
-    return Files.readString(Path.of("src/main/resources/dev/agwp/server/storage/migrations", kind, file));
+    return Files.readString(Checkout.path("server/src/main/resources/dev/agwp/server/storage/migrations", kind, file));
   }
 }

@@ -140,7 +140,7 @@ public abstract class RemoteCommand implements Callable<Integer> {
   }
 
   /** An argument that is a message of the contract. A server would ignore a field with a typing error; this does not. */
-  protected final ObjectNode object(String label, String argument, String message) {
+  public final ObjectNode object(String label, String argument, String message) {
     JsonNode schema = Contract.load().schema(message);
     JsonNode example = schema.path("example");
     try {
@@ -166,7 +166,7 @@ public abstract class RemoteCommand implements Callable<Integer> {
     });
   }
 
-  protected final ParameterException wrong(String what) {
+  public final ParameterException wrong(String what) {
     return new ParameterException(command.commandLine(), what);
   }
 }

@@ -11,6 +11,7 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.text.YamlDocument;
+import dev.agwp.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** The published JSON Schema of a checks file is derived from the contract. */
 final class ChecksSchemaTest {
-  private static final Path PUBLISHED = Path.of("gate/checks.schema.json");
+  private static final Path PUBLISHED = Checkout.path("server/gate/checks.schema.json");
   private static final ObjectMapper JSON = new ObjectMapper();
 
   @Test
@@ -26,12 +27,12 @@ final class ChecksSchemaTest {
     String expected = JSON.writerWithDefaultPrettyPrinter().writeValueAsString(derived()).replace("\" : ", "\": ") + "\n";
     Files.writeString(Path.of("target/checks.schema.json"), expected);
 
-    assertThat(JSON.readTree(PUBLISHED.toFile())).as("run: cp server/target/checks.schema.json server/gate/").isEqualTo(JSON.readTree(expected));
+    assertThat(JSON.readTree(PUBLISHED.toFile())).as("run: cp spec/checks/target/checks.schema.json server/gate/").isEqualTo(JSON.readTree(expected));
   }
 
   @Test
   void schema_and_gate_accept_the_checks_of_this_repository() throws IOException {
-    Path checks = Path.of("../.ci/checks.yaml");
+    Path checks = Checkout.path(".ci/checks.yaml");
 
     assertThat(schema().validate(YamlDocument.read(checks, "checks file").root().toString(), InputFormat.JSON)).isEmpty();
     assertThat(ChecksFile.parse(Files.readAllBytes(checks), "checks.yaml").checks()).isNotEmpty();

@@ -7,8 +7,8 @@ import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.agwp.testing.Checkout;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 final class InputDigestTest {
   private static JsonNode published() throws IOException {
-    return new ObjectMapper().readTree(Path.of("input-digest-vectors.json").toFile());
+    return new ObjectMapper().readTree(Checkout.path("spec/input-digest-vectors.json").toFile());
   }
 
   static Stream<Arguments> vectors() throws IOException {

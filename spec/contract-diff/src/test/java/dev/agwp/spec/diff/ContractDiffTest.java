@@ -74,7 +74,7 @@ final class ContractDiffTest {
 
   @Test
   void the_page_of_the_gate_lists_every_rule() throws IOException {
-    String page = Files.readString(Path.of("contract-diff/rules.md"));
+    String page = Files.readString(Path.of("rules.md"));
     for (Rule rule : Rule.values()) {
       String breaks = rule.breaks().stream().map(Breaks::toString).collect(Collectors.joining(", "));
       assertThat(page).contains("| `" + rule.id() + "` | " + (rule.breaks().isEmpty() ? "nobody" : breaks) + " | " + rule.reason() + " |");

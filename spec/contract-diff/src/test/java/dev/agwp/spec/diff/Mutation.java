@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.Contract;
+import dev.agwp.testing.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,7 +24,7 @@ public record Mutation(String name, Rule rule, Consumer<ObjectNode> prepare, Con
 
   private static Contract base() {
     try {
-      return Contract.parse(Files.readString(Path.of("released/1.0.0/openapi.yaml")));
+      return Contract.parse(Files.readString(Checkout.path("spec/released/1.0.0/openapi.yaml")));
     } catch (IOException missing) {
       throw new UncheckedIOException(missing);
     }

@@ -85,7 +85,7 @@ final class OwnKeysTest {
 
   /** What the page says of each key. */
   private static Map<String, String> ofThePage() throws IOException {
-    return ROW.matcher(Files.readString(Path.of("contract-diff/rules.md")).replace("`", "")).results()
+    return ROW.matcher(Files.readString(Path.of("rules.md")).replace("`", "")).results()
         .collect(Collectors.toMap(row -> row.group(1), row -> row.group(2)));
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.Webhooks;
+import dev.agwp.testing.Checkout;
 import dev.agwp.testing.CiTier;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,7 +72,7 @@ final class DashboardPagesTest {
     if (updatesDocs) {
       browser.page("gates/" + demo.failedCommit);
       browser.awaitText("109 !== 107.1");
-      browser.screenshot(Path.of("docs/dashboard.png"), 1080);
+      browser.screenshot(Checkout.path("server/docs/dashboard.png"), 1080);
     }
   }
 

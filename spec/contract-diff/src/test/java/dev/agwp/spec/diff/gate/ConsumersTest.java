@@ -10,6 +10,7 @@ import dev.agwp.spec.diff.Change;
 import dev.agwp.spec.diff.Rule;
 import dev.agwp.spec.diff.consumers.Consumers;
 import dev.agwp.spec.diff.consumers.Traffic;
+import dev.agwp.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +81,7 @@ final class ConsumersTest {
         agwp_claims_waiting 0.0
         """);
 
-    Run run = Run.in(Path.of("released"), FencedContract.write(folder), "1.0.0/openapi.yaml", "--consumers", list + "," + metrics);
+    Run run = Run.in(Checkout.path("spec/released"), FencedContract.write(folder), "1.0.0/openapi.yaml", "--consumers", list + "," + metrics);
 
     assertThat(run.output()).contains("Affects 2 of 4 consumers: billing (completeJob, fencing_token), ci@build/1 (completeJob, fencing_token).",
         "Affects 0 of 4 consumers.");
@@ -176,7 +177,7 @@ final class ConsumersTest {
   void recorded_calls_are_known_by_their_method_and_path() throws IOException {
     List<String> wrong = new ArrayList<>();
     Set<String> seen = new TreeSet<>();
-    for (String line : Files.readAllLines(Path.of("released/1.0.0/conversations/conversations.jsonl"))) {
+    for (String line : Files.readAllLines(Checkout.path("spec/released/1.0.0/conversations/conversations.jsonl"))) {
       JsonNode exchange = new ObjectMapper().readTree(line);
       String call = exchange.at("/request/method").asText() + " " + exchange.at("/request/path").asText().replaceAll("\\$\\{[^}]*}", "x");
       String operation = exchange.path("operation").asText();

@@ -2,6 +2,7 @@ package dev.agwp.spec.diff.gate;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.Contract;
+import dev.agwp.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ final class FencedContract {
 
   /** Returns the path of the written document. */
   static String write(Path directory) throws IOException {
-    ObjectNode document = Contract.parse(Files.readString(Path.of("released/1.0.0/openapi.yaml"))).document().deepCopy();
+    ObjectNode document = Contract.parse(Files.readString(Checkout.path("spec/released/1.0.0/openapi.yaml"))).document().deepCopy();
     document.withObject("/info").put("version", "1.2.0");
     Map.of("HeartbeatJobRequest", 5, "CompleteJobRequest", 7).forEach((request, number) -> document
         .withObject("/components/schemas/" + request + "/properties/fencing_token")

@@ -57,7 +57,7 @@ final class LintCommandTest {
     assertThat(Run.in(folder, "lint", "risky.yaml"))
         .isEqualTo(new Run(1, "risky.yaml:" + line + ": error: " + place + ": " + LintRule.of(rule).reason() + ". [" + rule + "]\n", ""));
     assertThat(Run.in(folder, "lint", "safe.yaml")).isEqualTo(new Run(0, "", ""));
-    assertThat(Path.of("contract-diff/rules.md")).content().contains("| " + rule + " | " + LintRule.of(rule).reason() + " |");
+    assertThat(Path.of("rules.md")).content().contains("| " + rule + " | " + LintRule.of(rule).reason() + " |");
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.agwp.spec.diff.CompatibleMutations;
 import dev.agwp.spec.diff.ContractDiff;
 import dev.agwp.spec.diff.Mutation;
 import dev.agwp.spec.diff.Rule;
+import dev.agwp.testing.Checkout;
 import dev.agwp.testing.IntendedBreaks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +59,7 @@ final class ReleaseGateTest {
   @Test
   void the_working_contract_breaks_no_released_one() throws IOException {
     Contract now = Contract.load();
-    List<Path> releases = WorkingContractDiff.releases(Path.of("released"));
+    List<Path> releases = WorkingContractDiff.releases(Checkout.path("spec/released"));
     assertThat(releases).isNotEmpty();
     for (Path release : releases) {
       List<Change> changes = ContractDiff.between(Contract.parse(Files.readString(release.resolve("openapi.yaml"))), now);
@@ -74,7 +75,7 @@ final class ReleaseGateTest {
   @Test
   void a_patch_release_changes_words_alone() throws IOException {
     List<Contract> versions = new ArrayList<>();
-    for (Path release : WorkingContractDiff.releases(Path.of("released"))) {
+    for (Path release : WorkingContractDiff.releases(Checkout.path("spec/released"))) {
       versions.add(Contract.parse(Files.readString(release.resolve("openapi.yaml"))));
     }
     Contract now = Contract.load();

@@ -8,6 +8,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.dialect.Dialects;
 import dev.agwp.spec.diff.gate.ContractDiffCommand;
+import dev.agwp.testing.Checkout;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Tool;
@@ -134,7 +135,7 @@ final class ReportsTest {
 
   @Test
   void json_has_all_that_its_published_schema_describes_and_nothing_else() throws IOException {
-    JsonNode published = new ObjectMapper().readTree(Path.of("contract-diff/report.schema.json").toFile());
+    JsonNode published = new ObjectMapper().readTree(Path.of("report.schema.json").toFile());
     Schema schema = SchemaRegistry.withDialect(Dialects.getDraft202012()).getSchema(published);
     assertThat(schema.validate(new ObjectMapper().readTree(report("json")))).isEmpty();
     write("contract-diff.yaml", "consumers: consumers.txt\nseverity: {request-limit-tightened: error}");
@@ -166,7 +167,7 @@ final class ReportsTest {
     Path installed = Tool.ofNode("spectral").getParent().getParent().getParent();
     write("sarif.json", report("sarif"));
 
-    Command.run(installed, List.of("node", Path.of("lint/sarif.js").toAbsolutePath().toString(), folder.resolve("sarif.json").toString())).orThrow();
+    Command.run(installed, List.of("node", Checkout.path("spec/lint/sarif.js").toAbsolutePath().toString(), folder.resolve("sarif.json").toString())).orThrow();
     JsonNode results = new ObjectMapper().readTree(report("sarif")).at("/runs/0/results");
     assertThat(results).hasSize(1);
     assertThat(results.at("/0/locations/0/physicalLocation").toString())

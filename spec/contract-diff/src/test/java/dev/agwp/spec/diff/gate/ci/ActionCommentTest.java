@@ -141,7 +141,7 @@ final class ActionCommentTest {
   }
 
   static JsonNode step() throws IOException {
-    return new YAMLMapper().readTree(Path.of("contract-diff/action.yml").toFile()).at("/runs/steps").valueStream()
+    return new YAMLMapper().readTree(Path.of("action.yml").toFile()).at("/runs/steps").valueStream()
         .filter(step -> step.path("name").asText().equals("Comment")).findFirst().orElseThrow();
   }
 

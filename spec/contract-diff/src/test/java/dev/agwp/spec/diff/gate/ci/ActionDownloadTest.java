@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.sun.net.httpserver.HttpServer;
+import dev.agwp.testing.Checkout;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.io.IOException;
@@ -36,7 +37,7 @@ final class ActionDownloadTest {
     }
   }
 
-  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+  private static final Path ROOT = Checkout.ROOT;
 
   @TempDir
   private Path directory;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.agwp.spec.diff.gate.ContractDiffCommand;
 import dev.agwp.spec.diff.gate.Run;
+import dev.agwp.testing.Checkout;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Thorough;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The examples for other people's CI do what they say, in a clone as a CI makes it. */
 @CiTier
 final class ExamplesTest {
-  private static final Path EXAMPLES = Path.of("contract-diff").toAbsolutePath();
+  private static final Path EXAMPLES = Path.of("").toAbsolutePath();
   private static final String GIT = "git -c user.name=a -c user.email=a@agwp.example";
   private static final String COMMIT = GIT + " commit -q -m change";
   private static final String SHOP = """
@@ -381,7 +382,7 @@ final class ExamplesTest {
   @Thorough
   void the_examples_fit_the_schemas_of_their_services() {
     Command.run(folder, List.of(Tool.python(), "-m", "venv", "venv")).orThrow();
-    Command.run(Path.of("lint"), List.of(folder.resolve("venv/bin/pip").toString(), "install", "-q", "-r", "requirements.txt")).orThrow();
+    Command.run(Checkout.path("spec/lint"), List.of(folder.resolve("venv/bin/pip").toString(), "install", "-q", "-r", "requirements.txt")).orThrow();
     String check = folder.resolve("venv/bin/check-jsonschema") + " --builtin-schema vendor.";
 
     for (String schemaAndFile : List.of("github-actions action.yml", "github-workflows github-workflow.yaml", "gitlab-ci gitlab-ci.yaml")) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.agwp.testing.Checkout;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Thorough;
@@ -47,7 +48,7 @@ final class InstallFromRepositoryTest {
   static void commitTheSources() throws IOException {
     Command.installed("git", "git");
     agwp = Files.createDirectory(shared.resolve("agwp"));
-    run(Path.of(".."), "tar -cf - .pre-commit-hooks.yaml .github .mvn pom.xml spec/{pom.xml,openapi.yaml,src/main,contract-diff}"
+    run(Checkout.ROOT, "tar -cf - .pre-commit-hooks.yaml .github .mvn pom.xml spec/{pom.xml,openapi.yaml,src/main,contract-diff}"
         + " | tar -xf - -C \"$AGWP\"").orThrow();
     run(agwp, INIT + " && " + COMMIT + " && git tag v0.0.1").orThrow();
   }
@@ -161,7 +162,7 @@ final class InstallFromRepositoryTest {
   /** Installs the hook with the configuration that contract-diff.md shows. */
   private void installHook(String args) throws IOException {
     Command.installed("pre-commit", "pre-commit");
-    String page = Files.readString(Path.of("contract-diff.md"));
+    String page = Files.readString(Checkout.path("spec/contract-diff.md"));
     String configuration = Pattern.compile("(?s)```yaml\n(repos:.*?)```").matcher(page).results().findFirst().orElseThrow().group(1);
     Files.writeString(project.resolve(".pre-commit-config.yaml"),
         configuration.replace("REF", "v0.0.1").replace("$AGWP_REPO", agwp.toUri().toString()).replace("api/openapi.yaml", args));
