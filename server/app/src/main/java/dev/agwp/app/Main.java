@@ -8,9 +8,7 @@ import dev.agwp.app.admin.KeyCommand;
 import dev.agwp.app.admin.RestoredCommand;
 import dev.agwp.app.admin.TokenCommand;
 import dev.agwp.app.configuration.Configuration;
-import dev.agwp.app.direct.CommandServer;
 import dev.agwp.app.direct.DatabaseDoctor;
-import dev.agwp.app.direct.DatabaseOption;
 import dev.agwp.app.direct.DirectOption;
 import dev.agwp.app.relay.RelayCommand;
 import dev.agwp.app.serve.ServeCommand;
@@ -20,19 +18,13 @@ import dev.agwp.cli.Agwp;
 import dev.agwp.cli.CompletionCommand;
 import dev.agwp.cli.Version;
 import dev.agwp.cli.audit.AuditList;
-import dev.agwp.cli.client.OwnServer;
 import dev.agwp.cli.jobs.JobsCommand;
 import dev.agwp.cli.leases.LeasesCommand;
 import dev.agwp.cli.queues.QueuesCommand;
 import dev.agwp.cli.queues.WorkersCommand;
 import dev.agwp.cli.schedules.SchedulesCommand;
 import dev.agwp.cli.webhooks.WebhooksCommand;
-import dev.agwp.server.AgwpDatabase;
-import dev.agwp.server.AgwpServer;
-import dev.agwp.server.ServerOptions;
 import dev.agwp.server.http.RsaKeys;
-import dev.agwp.server.storage.Database;
-import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -61,20 +53,19 @@ public final class Main implements Runnable {
     Agwp.runAndExit(commandLine(args), args);
   }
 
-  /** @param args what it will run: of all commands only the one that is named is made, as the options of the others take long to read */
+  /** @param args the arguments to run. Only the command that they name is constructed, because reading all options slows start-up. */
   public static CommandLine commandLine(String... args) {
-    Commands factory = new Commands();
-    CommandLine all = new CommandLine(new Main(), factory);
+    CommandLine all = new CommandLine(new Main());
     List<Class<?>> named = COMMANDS.stream().filter(command -> args.length > 0 && name(command).equals(args[0])).toList();
     boolean isOne = !named.isEmpty() && !named.contains(CompletionCommand.class);
-    (isOne ? named : COMMANDS).forEach(command -> all.addSubcommand(new CommandLine(command, factory)));
+    (isOne ? named : COMMANDS).forEach(command -> all.addSubcommand(new CommandLine(command)));
     CommandLine audit = all.getSubcommands().get("audit");
     if (audit != null) {
-      audit.addSubcommand(new CommandLine(AuditList.class, factory));
+      audit.addSubcommand(AuditList.class);
     }
     // Before DirectOption, whose --db must come from the command line.
-    Configuration.addTo(all, () -> CommandSpec.forAnnotatedObject(ServeCommand.class, factory));
-    DirectOption.addTo(all, factory);
+    Configuration.addTo(all, () -> CommandSpec.forAnnotatedObject(ServeCommand.class));
+    DirectOption.addTo(all);
     return all.setParameterExceptionHandler((error, arguments) -> Agwp.wrongUsage(Configuration.withSources(error), arguments));
   }
 
@@ -85,44 +76,5 @@ public final class Main implements Runnable {
   @Override
   public void run() {
     throw new CommandLine.ParameterException(command.commandLine(), "Specify a command, for example: agwp-server serve");
-  }
-
-  /** Makes commands and options, and hands those that need it what they work on. */
-  private static final class Commands implements CommandLine.IFactory, Wiring {
-    private final CommandLine.IFactory others = CommandLine.defaultFactory();
-
-    @Override
-    public <K> K create(Class<K> type) throws Exception {
-      if (type == ServeCommand.class) {
-        return type.cast(new ServeCommand(this));
-      }
-      if (type == ServeLocalCommand.class) {
-        return type.cast(new ServeLocalCommand(this));
-      }
-      if (type == TrainCommand.class) {
-        return type.cast(new TrainCommand(this));
-      }
-      return type == DatabaseOption.class ? type.cast(new DatabaseOption(this)) : others.create(type);
-    }
-
-    @Override
-    public Database open(String url) {
-      return AgwpDatabase.open(url);
-    }
-
-    @Override
-    public Database openToRead(String url) {
-      return AgwpDatabase.openToRead(url);
-    }
-
-    @Override
-    public AgwpServer start(ServerOptions options) throws IOException {
-      return AgwpServer.start(options);
-    }
-
-    @Override
-    public OwnServer startOwn(String url) throws IOException {
-      return new CommandServer(url);
-    }
   }
 }

@@ -1,8 +1,8 @@
 package dev.agwp.app.direct;
 
-import dev.agwp.app.Wiring;
 import dev.agwp.app.configuration.Configuration;
 import dev.agwp.app.configuration.Setting;
+import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.DatabaseKind;
@@ -28,12 +28,6 @@ public final class DatabaseOption {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
 
-  private final Wiring wiring;
-
-  public DatabaseOption(Wiring wiring) {
-    this.wiring = wiring;
-  }
-
   public String url() {
     return url;
   }
@@ -44,7 +38,7 @@ public final class DatabaseOption {
       missingFile().ifPresent(file -> {
         throw noDatabase(file, "");
       });
-      return wiring.open(existing);
+      return AgwpDatabase.open(existing);
     });
   }
 
@@ -58,7 +52,7 @@ public final class DatabaseOption {
       if (relative.isPresent() && !isOnCommandLine()) {
         throw noDatabase(relative.get(), ". To create a database for a new server, specify --db jdbc:sqlite:" + relative.get());
       }
-      Database database = wiring.open(named);
+      Database database = AgwpDatabase.open(named);
       relative.ifPresent(file -> command.commandLine().getErr().println("Created a new database at " + file.toAbsolutePath()));
       return database;
     });
@@ -83,7 +77,7 @@ public final class DatabaseOption {
 
   /** @throws CannotOpenDatabase as {@link #open} */
   public Database openToRead() {
-    return open(wiring::openToRead);
+    return open(AgwpDatabase::openToRead);
   }
 
   private Database open(Function<String, Database> opener) {

@@ -1,6 +1,5 @@
 package dev.agwp.app.direct;
 
-import dev.agwp.app.Wiring;
 import dev.agwp.cli.client.CallFailed;
 import dev.agwp.cli.client.OwnServer;
 import dev.agwp.cli.client.RemoteCommand;
@@ -18,19 +17,19 @@ public final class DirectOption {
   private DirectOption() {}
 
   /** Gives it to this command and to all below it, where they call a server and have none of their own. */
-  public static void addTo(CommandLine command, Wiring wiring) {
+  public static void addTo(CommandLine command) {
     CommandSpec spec = command.getCommandSpec();
     if (spec.userObject() instanceof RemoteCommand remote && remote.acceptsDatabase() && spec.findOption(NAME) == null) {
       spec.addOption(OptionSpec.builder(NAME).paramLabel("URL").type(String.class)
           .description("Use this database directly when no server is available: jdbc:sqlite:FILE, postgres://USER@HOST/NAME or "
               + "jdbc:postgresql://HOST/NAME?user=USER (default: call the server, even if AGWP_DB is set).")
           .build());
-      remote.mayHaveOwnServer(() -> start(command, wiring));
+      remote.mayHaveOwnServer(() -> start(command));
     }
-    command.getSubcommands().values().forEach(below -> addTo(below, wiring));
+    command.getSubcommands().values().forEach(DirectOption::addTo);
   }
 
-  private static OwnServer start(CommandLine command, Wiring wiring) {
+  private static OwnServer start(CommandLine command) {
     String url = command.getParseResult().matchedOptionValue(NAME, null);
     if (url == null) {
       return null;
@@ -39,7 +38,7 @@ public final class DirectOption {
       throw new ParameterException(command, "Specify either --server or --db");
     }
     try {
-      return wiring.startOwn(url);
+      return new CommandServer(url);
     } catch (CannotOpenDatabase failed) {
       throw CallFailed.withoutAnswer("Nothing was done: " + CannotOpenDatabase.why(failed) + ". See agwp-server doctor --db URL.");
     } catch (IOException failed) {

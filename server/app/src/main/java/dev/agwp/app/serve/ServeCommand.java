@@ -1,6 +1,5 @@
 package dev.agwp.app.serve;
 
-import dev.agwp.app.Wiring;
 import dev.agwp.app.admin.ScopeOption;
 import dev.agwp.app.configuration.Configuration;
 import dev.agwp.app.configuration.ConfigurationPrinter;
@@ -224,12 +223,6 @@ public final class ServeCommand implements Callable<Integer> {
   @Spec
   private CommandSpec command;
 
-  private final Wiring wiring;
-
-  public ServeCommand(Wiring wiring) {
-    this.wiring = wiring;
-  }
-
   @Override
   public Integer call() throws InterruptedException {
     checkOptions();
@@ -290,13 +283,13 @@ public final class ServeCommand implements Callable<Integer> {
 
   private AgwpServer start(URI otlpEndpoint, Function<URI, ServerOptions> withOtlpEndpoint) throws IOException {
     try {
-      return wiring.start(withOtlpEndpoint.apply(otlpEndpoint));
+      return AgwpServer.start(withOtlpEndpoint.apply(otlpEndpoint));
     } catch (ConfigurationException invalid) {
       if (telemetry.isExportRequired()) {
         throw invalid;
       }
       LoggerFactory.getLogger("agwp").warn("Telemetry is off: {}", TelemetryOptions.describe(invalid));
-      return wiring.start(withOtlpEndpoint.apply(null));
+      return AgwpServer.start(withOtlpEndpoint.apply(null));
     }
   }
 

@@ -1,9 +1,9 @@
 package dev.agwp.app.serve;
 
-import dev.agwp.app.Wiring;
 import dev.agwp.attestation.SigningKey;
 import dev.agwp.attestation.VerificationKey;
 import dev.agwp.cli.gate.local.LocalState;
+import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.AgwpServer;
 import dev.agwp.server.AuditOptions;
 import dev.agwp.server.ServerOptions;
@@ -42,17 +42,11 @@ public final class ServeLocalCommand implements Callable<Integer> {
   private static final String PRINCIPAL = "local";
   private static final Duration KEEP_JOBS = Duration.ofDays(7);
 
-  private final Wiring wiring;
-
   @Parameters(paramLabel = "DIRECTORY", description = "A directory that only its owner can enter.")
   private Path directory;
 
   @Spec
   private CommandSpec command;
-
-  public ServeLocalCommand(Wiring wiring) {
-    this.wiring = wiring;
-  }
 
   @Override
   public Integer call() throws InterruptedException, GeneralSecurityException {
@@ -62,7 +56,7 @@ public final class ServeLocalCommand implements Callable<Integer> {
       if (Stream.of(LocalState.DATABASE, LocalState.KEY, LocalState.TOKEN).anyMatch(name -> !Files.exists(directory.resolve(name)))) {
         createCredentials(url);
       }
-      AgwpServer server = wiring.start(new ServerOptions("127.0.0.1", 0, url, true, AccessOptions.DEFAULTS,
+      AgwpServer server = AgwpServer.start(new ServerOptions("127.0.0.1", 0, url, true, AccessOptions.DEFAULTS,
           Limits.of(Limits.CONNECTIONS_MAX_DEFAULT, Limits.CONNECTIONS_MAX_DEFAULT), CallLimits.DEFAULT, null, AuditOptions.NONE,
           new Retention(KEEP_JOBS, KEEP_JOBS, KEEP_JOBS, null, null, null, null, null), Destinations.NONE, false, null, AllowedOrigins.NONE));
       ProcessEnd.stopsBy(server::close);
@@ -85,7 +79,7 @@ public final class ServeLocalCommand implements Callable<Integer> {
     }
     VerificationKey publicKey = SigningKey.ofPem(Files.readString(key)).publicHalf();
     Files.writeString(directory.resolve(LocalState.PUBLIC_KEY), publicKey.pem());
-    try (Database database = wiring.open(url)) {
+    try (Database database = AgwpDatabase.open(url)) {
       new RegisteredKeys(database).add(PRINCIPAL, publicKey);
       Files.writeString(directory.resolve(LocalState.TOKEN),
           new Tokens(database).create(PRINCIPAL, List.of(Scope.values()), NamePatterns.ALL, null) + "\n");

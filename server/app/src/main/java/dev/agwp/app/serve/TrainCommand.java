@@ -1,7 +1,6 @@
 package dev.agwp.app.serve;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.app.Wiring;
 import dev.agwp.server.AgwpServer;
 import dev.agwp.server.AuditOptions;
 import dev.agwp.server.ServerOptions;
@@ -53,12 +52,6 @@ public final class TrainCommand implements Callable<Integer> {
   @Spec
   private CommandSpec command;
 
-  private final Wiring wiring;
-
-  public TrainCommand(Wiring wiring) {
-    this.wiring = wiring;
-  }
-
   @Override
   public Integer call() {
     ServeCommand.useOneLog();
@@ -66,7 +59,7 @@ public final class TrainCommand implements Callable<Integer> {
     ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger("org.glassfish.grizzly")).setLevel(ch.qos.logback.classic.Level.ERROR);
     try {
       Path folder = Files.createTempDirectory("agwp-train");
-      try (AgwpServer server = wiring.start(options(folder))) {
+      try (AgwpServer server = AgwpServer.start(options(folder))) {
         for (int i = 0; i < JOBS; i++) {
           doAJob(server.uri());
         }
