@@ -1,0 +1,68 @@
+package dev.agwp.spec.text;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringWriter;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import org.yaml.snakeyaml.reader.UnicodeReader;
+
+/**
+ * Reads the small files that users supply: tokens, secrets, keys and lists. A file may be a pipe.
+ *
+ * <p>Every failure is a {@link FileSystemException} whose message is {@code FILE: REASON}. No message quotes the content.
+ */
+public final class TextFiles {
+  /** Keeps a wrong file from exhausting the heap. */
+  private static final int MAX_MEBIBYTES = 16;
+  private static final int MAX_BYTES = MAX_MEBIBYTES << 20;
+  private static final String NOT_UTF_8 = "is not UTF-8 text; save it as UTF-8, not as UTF-16 or in a binary format";
+
+  private TextFiles() {}
+
+  /** Returns the text of a UTF-8 file, without a byte order mark. Line endings are unchanged. */
+  public static String read(Path file) throws FileSystemException {
+    byte[] content = bytes(file);
+    StringWriter text = new StringWriter();
+    // The JDK has no reader that skips a byte order mark.
+    try (UnicodeReader reader = new UnicodeReader(new ByteArrayInputStream(content))) {
+      reader.transferTo(text);
+      // Unmarked UTF-16 is often valid UTF-8, with a NUL beside each character.
+      if (!Charset.forName(reader.getEncoding()).equals(StandardCharsets.UTF_8) || text.getBuffer().indexOf("\0") >= 0) {
+        throw new CharacterCodingException();
+      }
+      return text.toString();
+    } catch (IOException malformed) {
+      throw failure(file, NOT_UTF_8);
+    }
+  }
+
+  /** Returns the content of a file, for a parser that decodes it. */
+  public static byte[] bytes(Path file) throws FileSystemException {
+    byte[] content;
+    try (InputStream in = Files.newInputStream(file)) {
+      content = in.readNBytes(MAX_BYTES + 1);
+    } catch (NoSuchFileException missing) {
+      throw failure(file, "does not exist");
+    } catch (AccessDeniedException denied) {
+      throw failure(file, "is not readable by the user " + System.getProperty("user.name"));
+    } catch (IOException unreadable) {
+      throw failure(file, "cannot be read: " + (unreadable instanceof FileSystemException named ? named.getReason() : unreadable.getMessage()));
+    }
+    if (content.length > MAX_BYTES) {
+      throw failure(file, "is larger than " + MAX_MEBIBYTES + " MiB; is it the right file?");
+    }
+    return content;
+  }
+
+  private static FileSystemException failure(Path file, String reason) {
+    return new FileSystemException(file.toString(), null, reason);
+  }
+}
