@@ -1,7 +1,7 @@
 package dev.agwp.cli.audit;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.cli.client.Listing;
+import dev.agwp.cli.client.JsonListing;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.output.Table;
 import java.util.List;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "list", description = {
     "Lists recent audit events, newest last.",
     "Searches the last " + AuditLog.LOOKED_AT_MAX + " events, or the whole log with --json and no --limit. Requires a credential for all queues."})
-public final class AuditList extends Listing {
+public final class AuditList extends JsonListing {
   private static final int DEFAULT_LIMIT = 20;
 
   @Parameters(arity = "0..1", paramLabel = "TEXT", defaultValue = "",

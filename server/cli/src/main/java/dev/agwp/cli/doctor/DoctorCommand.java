@@ -1,7 +1,7 @@
 package dev.agwp.cli.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.cli.client.Listing;
+import dev.agwp.cli.client.JsonListing;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.output.Table;
 import java.util.List;
@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
     name = "doctor",
     description = {DoctorCommand.LOOKS, "Changes nothing. To check the database too, run agwp-server doctor --db URL."},
     footer = {"", "Exit status: 0 no faults (warnings are possible), 1 at least one fault, 2 usage error."})
-public class DoctorCommand extends Listing {
+public class DoctorCommand extends JsonListing {
   public static final String LOOKS = "Diagnoses a server and suggests fixes. Checks for backlogs, paused queues, queues without workers, "
       + "missing fencing tokens and invalid attestations, and checks the clock, certificate, audit log and retention.";
 

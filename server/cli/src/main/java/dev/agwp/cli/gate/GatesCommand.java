@@ -1,7 +1,7 @@
 package dev.agwp.cli.gate;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.cli.client.Listing;
+import dev.agwp.cli.client.JsonListing;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.output.Table;
 import dev.agwp.spec.text.DisplayText;
@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
     subcommands = {GatesCommand.ListGates.class, GatesShow.class})
 public final class GatesCommand {
   @Command(name = "list", description = "Lists gates, newest first.")
-  static final class ListGates extends Listing {
+  static final class ListGates extends JsonListing {
     private static final int MAX_PAGE_SIZE = 100;
     private static final int DEFAULT_LIMIT = 20;
 

@@ -2,7 +2,7 @@ package dev.agwp.cli.jobs;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agwp.cli.client.Listing;
+import dev.agwp.cli.client.JsonListing;
 import dev.agwp.cli.client.RemoteCommand;
 import dev.agwp.cli.client.Retries;
 import dev.agwp.cli.client.Server;
@@ -45,7 +45,7 @@ public final class JobsCommand implements Runnable {
   }
 
   @Command(name = "list", description = "Lists jobs, newest first.")
-  static final class Show extends Listing {
+  static final class Show extends JsonListing {
     private static final int DEFAULT_LIMIT = 100;
 
     @Mixin
@@ -92,7 +92,7 @@ public final class JobsCommand implements Runnable {
   }
 
   @Command(name = "show", description = "Shows all fields and steps of a job. For its history, run ${ROOT-COMMAND-NAME} audit list JOB.")
-  static final class One extends Listing {
+  static final class One extends JsonListing {
     @Parameters(paramLabel = "JOB", description = ShortIds.JOB_HELP)
     private String id;
 
@@ -118,7 +118,7 @@ public final class JobsCommand implements Runnable {
   }
 
   @Command(name = "count", description = "Counts jobs by group, largest group first.")
-  static final class Count extends Listing {
+  static final class Count extends JsonListing {
     @Option(names = "--by", paramLabel = "FIELD", defaultValue = "state",
         description = "Group by state, queue, type, outcome, error_reason, worker or label (default: ${DEFAULT-VALUE}).")
     private String by;

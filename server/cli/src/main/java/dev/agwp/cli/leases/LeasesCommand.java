@@ -1,7 +1,7 @@
 package dev.agwp.cli.leases;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.cli.client.Listing;
+import dev.agwp.cli.client.JsonListing;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.output.Table;
 import dev.agwp.spec.text.DisplayText;
@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code agwp leases}. */
 @Command(name = "leases", description = "Lists the active file leases of a repo, newest first.")
-public final class LeasesCommand extends Listing {
+public final class LeasesCommand extends JsonListing {
   @Parameters(paramLabel = "REPO", description = "Repo name, as used by the lease holders.")
   private String repo;
 

@@ -1,7 +1,7 @@
 package dev.agwp.cli.queues;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.cli.client.Listing;
+import dev.agwp.cli.client.JsonListing;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.output.Table;
 import dev.agwp.spec.text.DisplayText;
@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** The listing that both {@code agwp queues} and {@code agwp queues list} print. */
-abstract class QueueListing extends Listing {
+abstract class QueueListing extends JsonListing {
   static final String DESCRIPTION =
       "Lists queues with their job counts by state and outcome, the wait of the oldest claimable job, and their demand.";
 

@@ -2,7 +2,7 @@ package dev.agwp.cli.queues;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agwp.cli.client.Listing;
+import dev.agwp.cli.client.JsonListing;
 import dev.agwp.cli.client.RemoteCommand;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.output.Table;
@@ -33,7 +33,7 @@ public final class QueuesCommand extends QueueListing {
   static final class ListQueues extends QueueListing {}
 
   @Command(name = "show", description = "Shows all fields of a queue, including its limits, timeout, retry policy and retention.")
-  static final class One extends Listing {
+  static final class One extends JsonListing {
     @Parameters(paramLabel = "QUEUE", description = "Queue name.")
     private String name;
 

@@ -3,7 +3,7 @@ package dev.agwp.cli.queues;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.cli.audit.AuditLog;
-import dev.agwp.cli.client.Listing;
+import dev.agwp.cli.client.JsonListing;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.output.Table;
 import dev.agwp.spec.text.DisplayText;
@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 /** {@code agwp workers}. */
 @Command(name = "workers",
     description = "Lists workers that were seen in the last 10 minutes, hold jobs, or called without a fencing token in the last 30 days.")
-public final class WorkersCommand extends Listing {
+public final class WorkersCommand extends JsonListing {
   @Option(names = "--busy", description = "List only workers that hold jobs. With --json, the output is empty if no job is claimed.")
   private boolean busy;
 

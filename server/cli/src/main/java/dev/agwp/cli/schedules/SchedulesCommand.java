@@ -3,7 +3,7 @@ package dev.agwp.cli.schedules;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.cli.client.CallFailed;
-import dev.agwp.cli.client.Listing;
+import dev.agwp.cli.client.JsonListing;
 import dev.agwp.cli.client.RemoteCommand;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.output.Table;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
     description = "Lists cron schedules with their next run, last run and last job.",
     subcommands = {SchedulesCommand.Show.class, SchedulesCommand.SetOne.class, SchedulesCommand.Run.class, SchedulesCommand.Pause.class,
         SchedulesCommand.Resume.class, SchedulesCommand.Remove.class})
-public final class SchedulesCommand extends Listing {
+public final class SchedulesCommand extends JsonListing {
   @Override
   protected List<JsonNode> items(Server server) {
     return server.list("/v1/schedules?page_size=1000", "schedules").toList();
@@ -45,7 +45,7 @@ public final class SchedulesCommand extends Listing {
   }
 
   @Command(name = "show", description = "Shows all fields of a schedule and of its job.")
-  static final class Show extends Listing {
+  static final class Show extends JsonListing {
     @Parameters(paramLabel = "SCHEDULE", description = "Schedule name.")
     private String name;
 

@@ -3,7 +3,7 @@ package dev.agwp.cli.webhooks;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.cli.client.CallFailed;
-import dev.agwp.cli.client.Listing;
+import dev.agwp.cli.client.JsonListing;
 import dev.agwp.cli.client.RemoteCommand;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.output.Table;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
     name = "webhooks",
     description = "Lists webhooks with their delivery position and last error.",
     subcommands = {WebhooksCommand.SetOne.class, WebhooksCommand.Pause.class, WebhooksCommand.Resume.class, WebhooksCommand.Remove.class})
-public final class WebhooksCommand extends Listing {
+public final class WebhooksCommand extends JsonListing {
   private static Stream<JsonNode> all(Server server) {
     return server.list("/v1/webhooks?page_size=1000", "webhooks");
   }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Option;
 
 /** A command that shows something: to people as a table, to programs as a line of JSON for each item. */
-public abstract class Listing extends RemoteCommand {
+public abstract class JsonListing extends RemoteCommand {
   private static final int PAUSE_SECONDS = 2;
   private static final String CLEAR = "\u001b[H\u001b[2J";
 
