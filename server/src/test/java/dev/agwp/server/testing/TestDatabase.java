@@ -34,11 +34,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.awaitility.Awaitility;
 
 /** An empty database for one test, the servers started on it, and the hands that move its rows. */
 public final class TestDatabase implements AutoCloseable {
   private static final Limits ANY_NUMBER = Limits.of(Limits.CONNECTIONS_MAX_DEFAULT, Limits.CONNECTIONS_MAX_DEFAULT);
   private static final String SQLITE_URL = "jdbc:sqlite:";
+
+  static {
+    // Test classes run in parallel, and Awaitility would fail whichever test is waiting when a thread of any other test throws.
+    Awaitility.doNotCatchUncaughtExceptionsByDefault();
+  }
 
   private final String name;
   private final String url;
