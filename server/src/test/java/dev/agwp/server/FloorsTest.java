@@ -26,7 +26,7 @@ final class FloorsTest {
   /** What is made of the contract: anybody may use it. */
   private static final Set<String> GENERATED = Set.of("api", "message");
   private static final Pattern FLOOR = Pattern.compile("(?m)^\\| `([\\w.]+)` \\|");
-  private static final String TOP = "Main";
+  private static final String TOP = "AgwpServer";
 
   private static final JavaClasses CLASSES = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages(BASE);
 
@@ -48,9 +48,10 @@ final class FloorsTest {
     assertThat(thatRunUp(upsideDown)).isNotEmpty();
   }
 
-  /** From the top down; that of {@link Main} has no package below the base. */
+  /** From the top down; that of {@link AgwpServer} has no package below the base. */
   private static List<String> floors() throws IOException {
-    return FLOOR.matcher(Files.readString(Path.of("README.md"))).results().map(row -> row.group(1)).toList();
+    String table = Files.readString(Path.of("README.md")).split("\\| Package \\|", -1)[1].split("\n\n", -1)[0];
+    return FLOOR.matcher(table).results().map(row -> row.group(1)).toList();
   }
 
   private static List<String> thatRunUp(List<String> floors) {

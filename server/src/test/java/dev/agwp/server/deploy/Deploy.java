@@ -2,6 +2,7 @@ package dev.agwp.server.deploy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.agwp.testing.Checkout;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import java.io.IOException;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 
 /** The files of server/deploy, as the programs that they are for read them. */
 final class Deploy {
-  static final Path FOLDER = Path.of("deploy");
+  static final Path FOLDER = Checkout.path("server/deploy");
   static final String PLAIN = "image=agwp:1,insecureBehindProxy=true";
   static final String TLS = "image=agwp:1,tlsSecretName=agwp-tls";
 
