@@ -15,10 +15,12 @@ import dev.agwp.sdk.model.JobResult;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.net.URI;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
@@ -56,6 +58,7 @@ public class AgwpClient extends Operations implements AutoCloseable {
     private boolean insecureToken;
     private ObjectMapper json = ExactDecimals.JSON;
     private @Nullable SSLContext sslContext;
+    private Consumer<HttpResponse<?>> responseListener = response -> {};
 
     private Builder(URI server) {
       this.server = ClientOptions.server(server);
@@ -112,6 +115,15 @@ public class AgwpClient extends Operations implements AutoCloseable {
       return sslContext(Trust.in(pem));
     }
 
+    /**
+     * Passes every HTTP response to the listener, for example to record metrics or to read the server's {@code Date} header. The listener runs on
+     * the thread of the call, and must not throw. Defaults to none.
+     */
+    public Builder onResponse(Consumer<HttpResponse<?>> listener) {
+      responseListener = listener;
+      return this;
+    }
+
     /** Same as {@code exactDecimals(true)}, which is the default. */
     public Builder exactDecimals() {
       return exactDecimals(true);
@@ -142,8 +154,9 @@ public class AgwpClient extends Operations implements AutoCloseable {
             + "; use https, or allow it (allowInsecureToken, --allow-insecure-token)");
       }
       boolean staysHere = token != null && !insecureToken && server.getScheme().equals("http");
-      return new AgwpClient(new Transport(server, ClientOptions.connections(connectTimeout, sslContext, staysHere), new Bearer(token),
-          json, requestTimeout, triesMax));
+      Connections connections = ClientOptions.connections(connectTimeout, sslContext, staysHere);
+      connections.onResponse(responseListener);
+      return new AgwpClient(new Transport(server, connections, new Bearer(token), json, requestTimeout, triesMax));
     }
   }
 
@@ -158,6 +171,14 @@ public class AgwpClient extends Operations implements AutoCloseable {
   /** This client with another {@link Builder#triesMax}, 1..100, in the way of {@link #withRequestTimeout}. */
   public AgwpClient withTriesMax(int tries) {
     return new AgwpClient(transport.withTriesMax(ClientOptions.tries(tries)));
+  }
+
+  /**
+   * Returns a client that retries as the policy decides. The policy replaces {@link Builder#triesMax} and the default delays, until a later
+   * {@link #withTriesMax}. The two clients share their connections.
+   */
+  public AgwpClient withRetryPolicy(RetryPolicy policy) {
+    return new AgwpClient(transport.withRetryPolicy(policy));
   }
 
   /** Same as {@code withIdempotentEnqueue(true)}, which is the default. */

@@ -1,9 +1,12 @@
 package dev.agwp.sdk;
 
+import dev.agwp.sdk.internal.ApiException;
 import dev.agwp.sdk.model.Error;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A call that was refused, or whose fate is not known.
@@ -26,6 +29,8 @@ public class AgwpException extends RuntimeException {
   private final int status;
   private final transient @Nullable List<FieldError> fieldErrors;
   private final @Nullable String requestId;
+  private boolean fromProxy;
+  private boolean mayHaveBeenApplied;
 
   AgwpException(Refusal refusal, @Nullable Throwable cause) {
     super(refusal.detail(), cause);
@@ -89,6 +94,33 @@ public class AgwpException extends RuntimeException {
   /** The HTTP status, 400 to 599; 0 when no answer came. */
   public int status() {
     return status;
+  }
+
+  /** Whether an AGWP server sent this error. False if no response arrived, or if the response came from something else, such as a proxy. */
+  public boolean isFromServer() {
+    return status != 0 && !fromProxy;
+  }
+
+  void setFromProxy(boolean value) {
+    fromProxy = value;
+  }
+
+  /** Whether the call's effect is unknown: its method is not GET, and a try was sent but got no valid response, or a status of 500 or more. */
+  public boolean mayHaveBeenApplied() {
+    return mayHaveBeenApplied;
+  }
+
+  void setMayHaveBeenApplied(boolean value) {
+    mayHaveBeenApplied = value;
+  }
+
+  /** The delay that the response requests in its {@code Retry-After} header; empty if that has no number of seconds. */
+  public Optional<Duration> retryAfter() {
+    if (!(getCause() instanceof ApiException response) || response.getResponseHeaders() == null) {
+      return Optional.empty();
+    }
+    return response.getResponseHeaders().firstValue("Retry-After").filter(seconds -> seconds.matches("\\d{1,18}"))
+        .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)));
   }
 
   /** The fields at fault; empty where no field is. */

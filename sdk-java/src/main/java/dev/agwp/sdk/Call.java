@@ -146,6 +146,10 @@ public final class Call<T> {
     return copy.body(request);
   }
 
+  boolean isRead() {
+    return "GET".equals(method);
+  }
+
   boolean isOfHolder() {
     return ofHolder;
   }
@@ -159,7 +163,7 @@ public final class Call<T> {
     if (enqueues() && valuesAt(body, path.endsWith("/batch") ? "jobs.request_id" : "request_id").allMatch(Call::isGiven)) {
       return true;
     }
-    return repeatWith == null ? repeatAlways || "GET".equals(method) : valuesAt(body, repeatWith).allMatch(Call::isGiven);
+    return repeatWith == null ? repeatAlways || isRead() : valuesAt(body, repeatWith).allMatch(Call::isGiven);
   }
 
   HttpRequest.Builder request(String server) throws JsonProcessingException {

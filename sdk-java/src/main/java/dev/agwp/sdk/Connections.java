@@ -11,6 +11,7 @@ import java.net.http.HttpTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,7 @@ final class Connections {
   private final Supplier<HttpClient> clients;
   private final List<WeakReference<HttpClient>> replaced = new ArrayList<>();
   private volatile Pool current;
+  private volatile Consumer<HttpResponse<?>> listener = response -> {};
 
   /** One that is replaced ends its calls, and is closed when it is collected. */
   private static final class Pool {
@@ -44,12 +46,17 @@ final class Connections {
     current = new Pool(clients.get());
   }
 
+  void onResponse(Consumer<HttpResponse<?>> value) {
+    listener = value;
+  }
+
   /** @param untilNanos by {@link System#nanoTime}, when the answer must be whole */
   HttpResponse<byte[]> send(HttpRequest request, long untilNanos) throws IOException, InterruptedException {
     Pool used = current;
     try {
       HttpResponse<byte[]> answer = used.http.send(request, head -> new TimedBody(untilNanos - System.nanoTime()));
       used.hasAnswered = true;
+      listener.accept(answer);
       return answer;
     } catch (IllegalArgumentException unreadable) {
       // So the JDK tells of an answer with a Content-Length that is no number.

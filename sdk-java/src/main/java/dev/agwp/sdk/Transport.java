@@ -29,6 +29,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLHandshakeException;
 
 /** Carries calls: typed errors, and repeats where they are safe. */
 public final class Transport {
@@ -41,6 +42,7 @@ public final class Transport {
   private static final int CONFLICT = 409;
   private static final int REDIRECT = 300;
   private static final int ERROR = 400;
+  private static final int SERVER_ERROR = 500;
   private static final String NO_CODE = "internal";
   private static final String NOT_TRUSTED =
       "its certificate is not trusted, or is for another host; check the URL, or configure the client with the CA file";
@@ -63,6 +65,8 @@ public final class Transport {
   private final CountDownLatch closed;
   private final Duration requestTimeout;
   private final int triesMax;
+  /** Replaces {@link #triesMax} and the default delays; null for those. */
+  private final RetryPolicy retryPolicy;
   /** The time for all tries of a call together, in place of the request timeout; null for no such limit. */
   private final Duration inAll;
   private final boolean generatesRequestIds;
@@ -89,6 +93,7 @@ public final class Transport {
     this.closed = new CountDownLatch(1);
     this.requestTimeout = requestTimeout;
     this.triesMax = triesMax;
+    this.retryPolicy = null;
     this.inAll = null;
     // A random ID would make recorded requests differ from the expected ones.
     this.generatesRequestIds = recorder == null;
@@ -96,7 +101,7 @@ public final class Transport {
     this.ignoredFieldsWarning = null;
   }
 
-  private Transport(Transport shared, Duration requestTimeout, int triesMax, Duration inAll, boolean generatesRequestIds,
+  private Transport(Transport shared, Duration requestTimeout, int triesMax, RetryPolicy retryPolicy, Duration inAll, boolean generatesRequestIds,
       ThrottledWarning ignoredFieldsWarning) {
     this.server = shared.server;
     this.connections = shared.connections;
@@ -106,6 +111,7 @@ public final class Transport {
     this.closed = shared.closed;
     this.requestTimeout = requestTimeout;
     this.triesMax = triesMax;
+    this.retryPolicy = retryPolicy;
     this.inAll = inAll;
     this.generatesRequestIds = generatesRequestIds;
     this.versionCheck = shared.versionCheck;
@@ -113,19 +119,23 @@ public final class Transport {
   }
 
   Transport withRequestTimeout(Duration timeout) {
-    return new Transport(this, timeout, triesMax, inAll, generatesRequestIds, ignoredFieldsWarning);
+    return new Transport(this, timeout, triesMax, retryPolicy, inAll, generatesRequestIds, ignoredFieldsWarning);
   }
 
   Transport withTriesMax(int tries) {
-    return new Transport(this, requestTimeout, tries, inAll, generatesRequestIds, ignoredFieldsWarning);
+    return new Transport(this, requestTimeout, tries, null, inAll, generatesRequestIds, ignoredFieldsWarning);
+  }
+
+  Transport withRetryPolicy(RetryPolicy policy) {
+    return new Transport(this, requestTimeout, triesMax, policy, inAll, generatesRequestIds, ignoredFieldsWarning);
   }
 
   Transport withIdempotentEnqueue(boolean enabled) {
-    return new Transport(this, requestTimeout, triesMax, inAll, enabled, ignoredFieldsWarning);
+    return new Transport(this, requestTimeout, triesMax, retryPolicy, inAll, enabled, ignoredFieldsWarning);
   }
 
   Transport withIgnoredFieldsWarning(ThrottledWarning warning) {
-    return new Transport(this, requestTimeout, triesMax, inAll, generatesRequestIds, warning);
+    return new Transport(this, requestTimeout, triesMax, retryPolicy, inAll, generatesRequestIds, warning);
   }
 
   String mask(String text) {
@@ -137,7 +147,7 @@ public final class Transport {
   }
 
   Transport within(Duration most) {
-    return new Transport(this, requestTimeout, triesMax, most, generatesRequestIds, ignoredFieldsWarning);
+    return new Transport(this, requestTimeout, triesMax, retryPolicy, most, generatesRequestIds, ignoredFieldsWarning);
   }
 
   public <T> T carry(Call<T> call) {
@@ -159,6 +169,8 @@ public final class Transport {
     long untilNanos = System.nanoTime() + (inAll == null ? Long.MAX_VALUE : inAll.toNanos());
     ServerVersionCheck.Probe probe = () -> getRoot(timeout(Duration.ZERO, untilNanos));
     versionCheck.checkBeforeSending(call, probe);
+    long firstFailureNanos = 0;
+    boolean mayHaveBeenApplied = false;
     for (int tries = 1;; tries++) {
       try {
         return once(call, timeout(call.waitOfServer(), untilNanos), probe, hasGeneratedIds);
@@ -168,11 +180,28 @@ public final class Transport {
         throw new NoAnswerException(Refusal.unavailable("not sent to " + server + ": " + noToken.getCause().getMessage()), noToken);
       } catch (ApiException failed) {
         AgwpException problem = problem(failed);
-        if (tries == triesMax || !mayRepeat(call, failed) || !pause(tries, retryAfterMs(problem), untilNanos - System.nanoTime())) {
+        mayHaveBeenApplied |= !call.isRead() && mayHaveArrived(failed);
+        problem.setMayHaveBeenApplied(mayHaveBeenApplied);
+        firstFailureNanos = tries == 1 ? System.nanoTime() : firstFailureNanos;
+        if (!mayRepeat(call, failed) || !awaitRetry(problem, tries, firstFailureNanos, untilNanos - System.nanoTime())) {
           throw problem;
         }
       }
     }
+  }
+
+  /** Returns false if there is to be no further try. */
+  private boolean awaitRetry(AgwpException problem, int tries, long firstFailureNanos, long leftNanos) {
+    if (retryPolicy == null) {
+      return tries < triesMax && pause(tries, retryAfterMs(problem), leftNanos);
+    }
+    return retryPolicy.delay(problem, tries, Duration.ofNanos(System.nanoTime() - firstFailureNanos)).map(TimeUnit.NANOSECONDS::convert)
+        .filter(nanos -> nanos < leftNanos).map(this::rest).orElse(false);
+  }
+
+  private static boolean mayHaveArrived(ApiException failed) {
+    return failed.getCode() >= SERVER_ERROR || (failed.getCode() == 0 && !causedBy(failed, ConnectException.class)
+        && !causedBy(failed, HttpConnectTimeoutException.class) && !causedBy(failed, SSLHandshakeException.class));
   }
 
   private Duration timeout(Duration serverWait, long untilNanos) {
@@ -268,11 +297,7 @@ public final class Transport {
 
   /** The time that the server asked for with a refusal, 10 seconds at most; 0 where it named no seconds. */
   static long retryAfterMs(AgwpException problem) {
-    if (!(problem.getCause() instanceof ApiException answer) || answer.getResponseHeaders() == null) {
-      return 0;
-    }
-    return answer.getResponseHeaders().firstValue("Retry-After").filter(seconds -> seconds.matches("\\d{1,18}"))
-        .map(seconds -> Math.min(PAUSE_MS_MAX, TimeUnit.SECONDS.toMillis(Long.parseLong(seconds)))).orElse(0L);
+    return problem.retryAfter().map(delay -> Math.min(PAUSE_MS_MAX, TimeUnit.MILLISECONDS.convert(delay))).orElse(0L);
   }
 
   private static <T> T lostClaimTold(java.util.function.Supplier<T> call) {
@@ -315,7 +340,10 @@ public final class Transport {
     String detail = problem.path("detail").asText(server + " returned HTTP " + failed.getCode() + CHECK_THE_URL);
     String code = problem.path("code").isTextual() ? problem.path("code").asText() : NO_CODE;
     Refusal refusal = new Refusal(failed.getCode(), code, problem.path("reason").asText(null), detail, errors, requestId);
-    return AccessRefusedException.isStatus(failed.getCode()) ? new AccessRefusedException(refusal, failed) : new AgwpException(refusal, failed);
+    AgwpException rejection =
+        AccessRefusedException.isStatus(failed.getCode()) ? new AccessRefusedException(refusal, failed) : new AgwpException(refusal, failed);
+    rejection.setFromProxy(!problem.path("code").isTextual() || !problem.path("detail").isTextual());
+    return rejection;
   }
 
   private NoAnswerException notOfTheContract(String what, ApiException failed) {
