@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.cli.input.DuplicateKeys;
+import dev.agwp.sdk.AgwpClient;
+import dev.agwp.sdk.AgwpException;
 import dev.agwp.spec.Contract;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -69,7 +71,12 @@ public abstract class RemoteCommand implements Callable<Integer> {
 
   /** Connects and runs. A command that does not always call the server of its options overrides this. */
   protected int run() {
-    return run(connect());
+    Server server = connect();
+    try {
+      return run(server);
+    } catch (AgwpException failure) {
+      throw server.explain(failure);
+    }
   }
 
   /** Returns a new client for the server of the options. */
@@ -84,7 +91,7 @@ public abstract class RemoteCommand implements Callable<Integer> {
   /** Returns a client for a server that this command has started. */
   protected final Server connect(URI uri, String token) {
     HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(HttpClient.Builder.NO_PROXY).build();
-    return new Server(uri, () -> token, http, Server.ANSWER_MAX, command);
+    return new Server(uri, () -> token, http, Server.ANSWER_MAX, command).with(AgwpClient.builder(uri).token(token));
   }
 
   /** Whether {@code agwp-server} gives this command the option {@code --db}. */
@@ -157,6 +164,20 @@ public abstract class RemoteCommand implements Callable<Integer> {
       throw wrong(label + " must be a JSON object such as " + example + ": " + notJson.getOriginalMessage());
     } catch (NumberFormatException tooGreat) {
       throw wrong(label + " contains a number whose exponent is out of range");
+    }
+  }
+
+  /** Parses an argument as a request of the SDK, and reports an unknown field or a value of the wrong type as a usage error. */
+  public final <T> T request(String label, String argument, Class<T> type) {
+    return request(label, object(label, argument, type.getSimpleName()), type);
+  }
+
+  /** Converts fields to a request of the SDK, and reports a value of the wrong type as a usage error. */
+  public final <T> T request(String label, ObjectNode fields, Class<T> type) {
+    try {
+      return Requests.from(fields, type);
+    } catch (IllegalArgumentException invalid) {
+      throw wrong(label + ": " + invalid.getMessage());
     }
   }
 

@@ -3,8 +3,10 @@ package dev.agwp.cli.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.cli.input.DurationOption;
+import dev.agwp.sdk.AgwpClient;
 import dev.agwp.spec.text.DisplayText;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
@@ -33,6 +35,20 @@ public final class Retries {
   public JsonNode post(Server server, String path, ObjectNode request) {
     ObjectNode named = request.deepCopy().put("request_id", UUID.randomUUID().toString());
     return untilAnswered(server, () -> server.post(path, named), " The operation may have started; if so, the server will continue it.");
+  }
+
+  /** Returns a client that retries for as long as the option specifies, unless the server has never responded: then its URL is probably wrong. */
+  public AgwpClient api(Server server) {
+    return server.api().withIdempotentEnqueue().withRetryPolicy((failure, tries, elapsed) -> {
+      if (!server.explain(failure).mayPass() || !server.hasAnswered()) {
+        return server.retryDelay(failure, tries, elapsed);
+      }
+      if (tries == 1) {
+        command.commandLine().getErr().println(server.base() + " is unavailable; retrying for " + DisplayText.length(limit) + "."
+            + (failure.mayHaveBeenApplied() ? " The operation may have started; if so, the server will continue it." : ""));
+      }
+      return elapsed.compareTo(limit) < 0 ? Optional.of(Duration.ofSeconds(1)) : Optional.empty();
+    });
   }
 
   private JsonNode untilAnswered(Server server, Supplier<JsonNode> call, String meanwhile) {

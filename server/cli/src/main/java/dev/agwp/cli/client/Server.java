@@ -1,13 +1,11 @@
 package dev.agwp.cli.client;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.agwp.sdk.AgwpClient;
+import dev.agwp.sdk.AgwpException;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.text.DisplayText;
 import java.io.IOException;
@@ -31,6 +29,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -49,14 +48,7 @@ import picocli.CommandLine.Model.CommandSpec;
 /** A server as its operators call it: by the public contract, with a credential of their own. */
 public final class Server {
   /** A payload keeps its keys and digits. In ASCII, since what is printed passes through the encoding of whoever runs the command. */
-  public static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
-      .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
-      .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-      .streamReadConstraints(StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).maxNumberLength(Integer.MAX_VALUE).build())
-      .build())
-      .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-      .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-      .build();
+  public static final JsonMapper JSON = Json.MAPPER;
 
   /** For all of an answer: as long as a server lets its client take. */
   static final Duration ANSWER_MAX = Duration.ofSeconds(60);
@@ -85,7 +77,9 @@ public final class Server {
   private final Duration answerMax;
   private final CommandSpec command;
   private HttpResponse<byte[]> latest;
-  private boolean hasAnswered;
+  private volatile HttpResponse<?> latestOfAny;
+  private volatile boolean hasAnswered;
+  private AgwpClient api;
   private boolean isVersionChecked;
 
   /** @param token is called for every request, and returns an empty string for none */
@@ -95,6 +89,54 @@ public final class Server {
     this.http = http;
     this.answerMax = answerMax;
     this.command = command;
+  }
+
+  Server with(AgwpClient.Builder builder) {
+    api = builder.verbatimDecimals().requestTimeout(answerMax).onResponse(response -> {
+      latestOfAny = response;
+      hasAnswered |= response.headers().firstValue("X-Request-Id").isPresent();
+    }).build().withIdempotentEnqueue(false).withRetryPolicy(this::retryDelay);
+    return this;
+  }
+
+  /** Returns the client. It retries only after a 429, and after a 503 in the middle of a list. */
+  public AgwpClient api() {
+    return api;
+  }
+
+  /** Returns the failure with the message for the user. Accepts an {@link AgwpException} or a {@link CallFailed}. */
+  public CallFailed explain(RuntimeException failure) {
+    if (!(failure instanceof AgwpException cause)) {
+      return (CallFailed) failure;
+    }
+    CallFailed failed = Failures.explain(this, cause);
+    return cause.mayHaveBeenApplied() && !cause.isFromServer()
+        ? failed.withMessage(failed.getMessage() + " The change may still have been applied: check before you retry.") : failed;
+  }
+
+  /** Makes a POST that changes nothing, such as a dry run, so that a failure does not warn of an applied change. */
+  public <T> T readOnly(Supplier<T> call) {
+    try {
+      return call.get();
+    } catch (AgwpException failure) {
+      throw Failures.explain(this, failure);
+    }
+  }
+
+  int latestStatus() {
+    return latestOfAny.statusCode();
+  }
+
+  Optional<Duration> retryDelay(AgwpException failure, int tries, Duration elapsed) {
+    boolean isWithinList = failure.status() == UNAVAILABLE && latestOfAny.uri().toString().contains("page_token=");
+    if (tries >= TRIES_MAX || (failure.status() != TOO_MANY_REQUESTS && !isWithinList)) {
+      return Optional.empty();
+    }
+    Duration delay = failure.retryAfter().orElse(Duration.ofSeconds(1));
+    if (delay.toSeconds() > UNTOLD_PAUSE_SECONDS_MAX) {
+      command.commandLine().getErr().println(base + " returned " + failure.status() + "; retrying in " + delay.toSeconds() + " s, as it requests.");
+    }
+    return Optional.of(delay);
   }
 
   /** What the program that calls it is named, for advice on what to run next. */
@@ -113,14 +155,14 @@ public final class Server {
 
   /** When it answered last, by its own clock: ages are counted from then, whatever this machine thinks. */
   public Instant now() {
-    return DateTimeFormatter.RFC_1123_DATE_TIME.parse(latest.headers().firstValue("Date").orElseThrow(), Instant::from);
+    return DateTimeFormatter.RFC_1123_DATE_TIME.parse(latestOfAny.headers().firstValue("Date").orElseThrow(), Instant::from);
   }
 
   /** Until when its certificate is valid, and those that it shows with it; null without TLS. */
   public Instant certificateEnds() {
     try {
-      return latest.sslSession().isEmpty() ? null
-          : Stream.of(latest.sslSession().get().getPeerCertificates()).map(each -> ((X509Certificate) each).getNotAfter().toInstant())
+      return latestOfAny.sslSession().isEmpty() ? null
+          : Stream.of(latestOfAny.sslSession().get().getPeerCertificates()).map(each -> ((X509Certificate) each).getNotAfter().toInstant())
               .min(Comparator.naturalOrder()).orElseThrow();
     } catch (SSLPeerUnverifiedException impossible) {
       throw new IllegalStateException(impossible);
@@ -320,6 +362,7 @@ public final class Server {
     isVersionChecked = false;
     try {
       HttpResponse<byte[]> response = answer.get(answerMax.toMillis(), TimeUnit.MILLISECONDS);
+      latestOfAny = response;
       isVersionChecked = response.headers().firstValue("Agwp-Version").isPresent() || (wasVersionChecked && response.statusCode() < SERVER_ERROR);
       return response;
     } catch (ExecutionException failed) {

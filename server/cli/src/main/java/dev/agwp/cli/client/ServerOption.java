@@ -1,5 +1,6 @@
 package dev.agwp.cli.client;
 
+import dev.agwp.sdk.AgwpClient;
 import dev.agwp.spec.text.PemFiles;
 import java.io.IOException;
 import java.net.URI;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -61,13 +63,19 @@ public final class ServerOption {
     }
     server = server.getUserInfo() == null ? server : URI.create(shown);
     HttpClient.Builder http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_MAX);
+    AgwpClient.Builder api = AgwpClient.builder(server);
     try {
       Supplier<String> token = gitHubOidcAudience == null ? storedToken() : gitHubOidcToken();
       String caVariable = System.getenv().getOrDefault("AGWP_CA_FILE", "");
       if (caFile != null || !caVariable.isBlank()) {
-        http.sslContext(PemFiles.trusting(caFile != null ? caFile : Path.of(caVariable)));
+        SSLContext trust = PemFiles.trusting(caFile != null ? caFile : Path.of(caVariable));
+        http.sslContext(trust);
+        api.sslContext(trust);
       }
-      return new Server(server, token, http.build(), Server.ANSWER_MAX, command);
+      if (gitHubOidcAudience != null || !token.get().isEmpty()) {
+        api.token(token);
+      }
+      return new Server(server, token, http.build(), Server.ANSWER_MAX, command).with(allowInsecureToken ? api.allowInsecureToken() : api);
     } catch (IOException unreadable) {
       throw wrong("--token-file, --ca-file or AGWP_CA_FILE cannot be used: " + unreadable.getMessage()
           + (unreadable instanceof FileSystemException ? "; check that the file exists and is readable" : ""));
