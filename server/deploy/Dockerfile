@@ -5,8 +5,7 @@ ARG BASE=gcr.io/distroless/java17-debian13:nonroot
 FROM docker.io/library/busybox:1.37.0 AS files
 # The path of java in BASE.
 ARG JAVA=/usr/bin/java
-# The patterns also allow server/target as the context, for an image with agwp-server and agwp only.
-COPY agwp-server.jar agwp.ja[r] ag-*.jar contract-diff.ja[r] /files/app/
+COPY agwp-server.jar agwp.jar ag-*.jar contract-diff.jar /files/app/
 # The driver for SQLite would unpack its library at each start, and needs a folder for that in which one may both write and execute.
 RUN unzip -p /files/app/agwp-server.jar "org/sqlite/native/Linux/$(uname -m)/libsqlitejdbc.so" > /files/app/libsqlitejdbc.so \
     && test -s /files/app/libsqlitejdbc.so \

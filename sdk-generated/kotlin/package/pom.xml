@@ -295,7 +295,7 @@
       <properties>
         <dist.directory>${project.basedir}/../dist</dist.directory>
         <sdk-java.jar>${project.basedir}/../../../sdk-java/target/agwp-sdk-${project.version}.jar</sdk-java.jar>
-        <spec.jar>${project.basedir}/../../../spec/target/agwp-spec-${project.version}.jar</spec.jar>
+        <attestation.jar>${project.basedir}/../../../spec/attestation/target/agwp-attestation-${project.version}.jar</attestation.jar>
       </properties>
       <dependencies>
         <dependency>
@@ -308,10 +308,10 @@
         <!-- What its pom would bring. -->
         <dependency>
           <groupId>dev.agwp</groupId>
-          <artifactId>agwp-spec</artifactId>
+          <artifactId>agwp-attestation</artifactId>
           <version>${project.version}</version>
           <scope>system</scope>
-          <systemPath>${spec.jar}</systemPath>
+          <systemPath>${attestation.jar}</systemPath>
         </dependency>
         <dependency>
           <groupId>org.jspecify</groupId>

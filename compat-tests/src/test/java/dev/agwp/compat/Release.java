@@ -20,14 +20,20 @@ public record Release(String version, Path folder) {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final Path BUILT = Path.of(System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache"))
       .resolve("agwp/releases");
-  private static final List<String> MODULES = List.of("spec", "server", "sdk-java");
+  private static final List<String> MODULES_OF_1_X = List.of("spec", "server", "sdk-java");
+  private static final List<String> MODULES = List.of("spec/attestation", "spec", "spec/checks", "spec/contract-diff", "sdk-java", "sdk-java/worker",
+      "server", "server/cli", "server/app");
 
   public Path serverJar() {
-    return folder.resolve("server/target/agwp-server.jar");
+    return folder.resolve(isVersion1() ? "server" : "server/app").resolve("target/agwp-server.jar");
   }
 
   Path workerJar() {
-    return folder.resolve("sdk-java/target/ag-worker.jar");
+    return folder.resolve(isVersion1() ? "sdk-java" : "sdk-java/worker").resolve("target/ag-worker.jar");
+  }
+
+  private boolean isVersion1() {
+    return version.startsWith("1.");
   }
 
   /** Skips the test where this folder has no history to build from; in CI that fails. */
@@ -72,7 +78,7 @@ public record Release(String version, Path folder) {
         .filter(release -> !release.isBuilt()).toList();
     StringBuilder told = new StringBuilder();
     missing.forEach(release -> told.append(release.unpack()));
-    String modules = missing.stream().flatMap(release -> MODULES.stream().map(release.folder::resolve))
+    String modules = missing.stream().flatMap(release -> (release.isVersion1() ? MODULES_OF_1_X : MODULES).stream().map(release.folder::resolve))
         .map(module -> "<module>" + BUILT.relativize(module) + "</module>").collect(Collectors.joining());
     try {
       Files.writeString(BUILT.resolve("pom.xml"), "<project><modelVersion>4.0.0</modelVersion><groupId>dev.agwp.released</groupId>"
@@ -95,7 +101,7 @@ public record Release(String version, Path folder) {
     }
     Path archive = folder.resolve("source.tar");
     String archived = Command.run(ROOT, List.of("git", "archive", "--format=tar", "--output=" + archive, folder.getFileName().toString(), "--", ".",
-        ":(exclude,glob)*/src/test/**")).output();
+        ":(exclude,glob)*/src/test/**", ":(exclude,glob)*/*/src/test/**")).output();
     return archived + Command.run(folder, List.of("tar", "-xf", archive.toString())).output();
   }
 }

@@ -28,7 +28,7 @@ import org.xml.sax.InputSource;
 final class MavenCentralTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final String VERSION = System.getProperty("agwp.version");
-  private static final List<String> PUBLISHED = List.of("agwp-spec", "agwp-sdk", "agwp-kotlin", "agwp-spring-boot-starter");
+  private static final List<String> PUBLISHED = List.of("agwp-attestation", "agwp-sdk", "agwp-kotlin", "agwp-spring-boot-starter");
   private static final List<String> DEMANDED = List.of("groupId", "artifactId", "version", "name", "description", "url", "licenses/license/name",
       "licenses/license/url", "developers/developer/name", "scm/connection", "scm/url");
   private static final String USER = """
@@ -50,7 +50,8 @@ final class MavenCentralTest {
   private Path folder;
 
   @ParameterizedTest
-  @CsvSource({"spec/target/agwp-spec, dev/agwp/attestation/DsseEnvelope.java", "sdk-java/target/agwp-sdk, dev/agwp/sdk/model/Job.java",
+  @CsvSource({"spec/attestation/target/agwp-attestation, dev/agwp/attestation/DsseEnvelope.java",
+      "sdk-java/target/agwp-sdk, dev/agwp/sdk/model/Job.java",
       "sdk-generated/target/dist/agwp-kotlin, dev/agwp/kotlin/models/Job.kt",
       "sdk-java/spring-boot-starter/target/agwp-spring-boot-starter, dev/agwp/spring/AgwpOutbox.java"})
   void a_jar_comes_with_its_sources_and_a_pom_that_central_takes(String artifact, String source) throws IOException, XPathExpressionException {
@@ -62,7 +63,7 @@ final class MavenCentralTest {
     assertThat(pom).content().doesNotContain("<parent>", "${", "<repositories>", "<profiles>", "<systemPath>");
     assertThat(ask(pom, "//dependency[groupId != 'dev.agwp'][contains(version, 'SNAPSHOT')]")).as("snapshots of other projects").isEmpty();
     assertThat(ask(pom, "//dependency[groupId = 'dev.agwp'][version != '" + VERSION + "']")).as("our modules in another version").isEmpty();
-    assertThat(ask(pom, "//dependency[groupId = 'dev.agwp'][not(artifactId = 'agwp-spec' or artifactId = 'agwp-sdk') or type]"))
+    assertThat(ask(pom, "//dependency[groupId = 'dev.agwp'][not(artifactId = 'agwp-attestation' or artifactId = 'agwp-sdk') or type]"))
         .as("what is not published").isEmpty();
     assertThat(entries(ROOT.resolve(artifact + "-" + VERSION + "-sources.jar"))).contains(source);
   }

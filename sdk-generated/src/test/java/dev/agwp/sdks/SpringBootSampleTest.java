@@ -55,7 +55,7 @@ final class SpringBootSampleTest {
   @Test
   void installed_from_packages_only_the_committed_transaction_runs_its_job() throws IOException, SQLException {
     build(Map.of("VERSION", System.getProperty("agwp.version")), """
-        cp "$CHECKOUT"/{spec/target/agwp-spec,sdk-java/target/agwp-sdk}-$VERSION.{jar,pom} .
+        cp "$CHECKOUT"/{spec/attestation/target/agwp-attestation,sdk-java/target/agwp-sdk}-$VERSION.{jar,pom} .
         cp "$CHECKOUT"/sdk-java/spring-boot-starter/target/agwp-spring-boot-starter-$VERSION.{jar,pom} .
         """ + command("install-file"));
 

@@ -61,9 +61,10 @@ final class JvmApiChecker implements ApiChecker {
   }
 
   private List<JApiCmpArchive> jars(Path root, String version) {
+    String attestation = version.startsWith("1.") ? "spec/target/agwp-spec" : "spec/attestation/target/agwp-attestation";
     Stream<String> names = language.equals("kotlin")
         ? Stream.of("sdk-generated/target/dist/agwp-kotlin")
-        : Stream.of("sdk-java/target/agwp-sdk", "spec/target/agwp-spec");
+        : Stream.of("sdk-java/target/agwp-sdk", attestation);
     return names.map(name -> new JApiCmpArchive(root.resolve(name + "-" + version + ".jar").toFile(), version)).toList();
   }
 
