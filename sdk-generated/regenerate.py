@@ -54,7 +54,7 @@ def run_generator(sdks: list[Path], scratch: Path) -> None:
     """Build agwp.proto, and run OpenAPI Generator with its output in scratch/LANGUAGE."""
     version = setting(ROOT / "pom.xml", "<openapi-generator.version>(.+)<")
     artifact = f"-Dartifact=org.openapitools:openapi-generator-cli:{version}"
-    run("mvn", "--batch-mode", "--quiet", "--projects", "spec", "process-classes", "dependency:copy", artifact, f"-DoutputDirectory={scratch}")
+    run("mvn", "--batch-mode", "--quiet", "-pl", "spec", "-am", "process-classes", "dependency:copy", artifact, f"-DoutputDirectory={scratch}")
     configurations = [scratch / f"{sdk.name}.yaml" for sdk in sdks]
     for sdk, configuration in zip(sdks, configurations):
         paths = {"inputSpec": ROOT / "spec/openapi.yaml", "templateDir": sdk / "templates", "outputDir": scratch / sdk.name}

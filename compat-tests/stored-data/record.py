@@ -414,7 +414,7 @@ class Recorder:
         connection = ["--server", self.url, "--token-file", str(self.directory / "token")]
         worker = [*JAVA, "-jar", str(self.worker_jar), *connection, "--queue", "checks", "--label", WORKER, "--key", "key.pem", "--checkout", "shop"]
         with self.background(*worker, *worker_options):
-            gate = [*JAVA, "-cp", str(self.jar), "dev.agwp.server.remote.Agwp", "gate", "checks.yaml", *connection]
+            gate = [*JAVA, "-cp", str(self.jar), "dev.agwp.cli.Agwp", "gate", "checks.yaml", *connection]
             self.run(*gate, "--attestations", "../proof", *gate_options, cwd="shop")
         self.run("git", "bundle", "create", "-q", "../repository.bundle", "--all", cwd="shop")
         self.values["commit"] = self.run("git", "rev-parse", "HEAD", cwd="shop").strip()
@@ -531,11 +531,11 @@ def reject_local_names(output: Path, temporary: Path) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("server_jar", type=Path, help="server/app/target/agwp-server.jar of a checkout in which sdk-java is built too")
+    parser.add_argument("server_jar", type=Path, help="server/app/target/agwp-server.jar of a checkout")
     parser.add_argument("--postgresql", type=Path, default=Path("/usr/lib/postgresql/15/bin"), help="PostgreSQL's programs (default: %(default)s)")
     arguments = parser.parse_args()
     jar = arguments.server_jar.resolve()
-    worker_jar = jar.parents[2] / "sdk-java/worker/target/ag-worker.jar"
+    worker_jar = jar.parents[3] / "sdk-java/worker/target/ag-worker.jar"
     schema = newest_migration(jar)
     target = Path(__file__).resolve().parent / f"{schema:04d}"
     if target.exists():

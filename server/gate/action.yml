@@ -50,7 +50,9 @@ runs:
         fi
         if [ -z "$JAR" ]; then
           cd "$GITHUB_ACTION_PATH/../.." || exit
-          key=agwp-$(find .mvn pom.xml {spec,server}/{pom.xml,src/main} spec/openapi.yaml -type f -exec cksum {} + | LC_ALL=C sort | cksum)
+          sources=(.mvn pom.xml spec/openapi.yaml sdk-java/{generator.yaml,templates})
+          sources+=({spec{,/attestation,/checks},sdk-java{,/worker},server/cli}/{pom.xml,src/main})
+          key=agwp-$(find "${sources[@]}" -type f -exec cksum {} + | LC_ALL=C sort | cksum)
           echo "cache-key=${key%% *}" >> "$GITHUB_OUTPUT"
           JAR=$RUNNER_TEMP/${key%% *}.jar
         fi
@@ -70,7 +72,7 @@ runs:
         if [ ! -f "$JAR" ]; then
           cd "$GITHUB_ACTION_PATH/../.." || exit
           # The variable CI would activate the profile for AGWP's own checks.
-          env -u CI mvn --batch-mode --quiet -DskipTests -Dspotless.check.skip -pl server -am package
+          env -u CI mvn --batch-mode --quiet -Dmaven.test.skip -pl server/cli -am package
           cp server/cli/target/agwp.jar "$JAR"
         fi
     # A separate step, because actions/cache saves nothing when a failed check fails the job.

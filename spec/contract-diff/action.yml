@@ -45,7 +45,7 @@ runs:
         ACTION_REF: ${{ github.action_ref }}
       run: |
         # A copy of this file in another repository has no sources to build.
-        if [ -z "$JAR" ] && [ -f "$GITHUB_ACTION_PATH/../pom.xml" ]; then
+        if [ -z "$JAR" ] && [ -f "$GITHUB_ACTION_PATH/pom.xml" ]; then
           JAR=$("$GITHUB_ACTION_PATH/../../.github/download-jar" "$ACTION_REPOSITORY" "$ACTION_REF" contract-diff.jar)
           if [ -z "$JAR" ]; then
             JAR=$("$GITHUB_ACTION_PATH/build.sh" --print-path)

@@ -8,7 +8,9 @@ esac
 cd "$(dirname "$0")/../.."
 
 sources() {
-  find .mvn pom.xml spec/pom.xml spec/openapi.yaml spec/src/main -type f | LC_ALL=C sort
+  find .mvn pom.xml spec/openapi.yaml spec/src/main spec/attestation/src/main spec/contract-diff/src/main -type f | LC_ALL=C sort
+  # Maven reads the pom of every module, even of those that it does not build.
+  sed -n 's|^    <module>\(.*\)</module>.*|\1/pom.xml|p' pom.xml
 }
 
 fail() {
@@ -26,7 +28,8 @@ build() {
   trap 'exit 2' INT TERM
   sources | tar -cf - -T - | tar -xf - -C "$scratch"
   # The variable CI would activate the profile for AGWP's own checks.
-  (cd "$scratch/spec" && unset CI && mvn --batch-mode --quiet -Dmaven.test.skip package) || fail 'the build failed; see the Maven output above.'
+  (cd "$scratch" && unset CI && mvn --batch-mode --quiet -Dmaven.test.skip -pl spec/contract-diff -am package) ||
+    fail 'the build failed; see the Maven output above.'
   mv -f "$scratch/spec/contract-diff/target/contract-diff.jar" "$jar"
 }
 

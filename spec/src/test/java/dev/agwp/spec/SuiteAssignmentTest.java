@@ -128,9 +128,9 @@ final class SuiteAssignmentTest {
   private static Map<String, String> sources() {
     Map<String, String> sources = new TreeMap<>();
     for (Path file : Repository.files("Test.java")) {
-      Matcher path = Pattern.compile("[\\w-]+/src/test/java/dev/agwp/(.*)\\.java").matcher(file.toString());
+      Matcher path = Pattern.compile(".+/src/test/java/dev/agwp/(.*)\\.java").matcher(file.toString());
       if (path.matches()) {
-        sources.put(path.group(1), Repository.read(file));
+        assertThat(sources.put(path.group(1), Repository.read(file))).as("another module has a class like %s", file).isNull();
       }
     }
     return sources;

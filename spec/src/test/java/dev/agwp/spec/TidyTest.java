@@ -22,7 +22,7 @@ final class TidyTest {
       // The source of a token is somebody else's too, and a heartbeat must outlive its failure.
       "sdk-java/src/main/java/dev/agwp/sdk/Bearer.java",
       // The JDK has no narrower type for a list of processes that it cannot read.
-      "sdk-java/src/main/java/dev/agwp/sdk/worker/process/TreeKiller.java",
+      "sdk-java/worker/src/main/java/dev/agwp/sdk/worker/process/TreeKiller.java",
       // The boundary of a waiting request: what fails goes to its answer.
       "server/src/main/java/dev/agwp/server/job/claim/ClaimWaiter.java",
       "server/src/main/java/dev/agwp/server/lease/LeaseWaiters.java",

@@ -15,12 +15,10 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every page with real results. With {@code -DupdateDocs=true}, it saves screenshots in target/screenshots and updates the README's. */
 @CiTier
-@EnabledIfSystemProperty(named = DemoShop.WORKER_JAR, matches = ".+", disabledReason = "needs ag-worker, which is built later; run .ci/demo")
 final class DashboardPagesTest {
   private static Browser browser;
   private static TestDatabase database;

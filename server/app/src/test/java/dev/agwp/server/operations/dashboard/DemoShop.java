@@ -16,8 +16,6 @@ import java.util.stream.Stream;
 
 /** A small Node.js repository whose commits are checked by the real {@code agwp gate} and ag-worker. */
 final class DemoShop implements AutoCloseable {
-  /** The system property with the path of ag-worker.jar, which Maven builds after this module. */
-  static final String WORKER_JAR = "workerJar";
   static final String TESTS = "FORCE_COLOR=1 node --test --test-reporter=spec";
   private static final String CHECKS = """
       defaults: {queue: ci}
@@ -105,8 +103,8 @@ final class DemoShop implements AutoCloseable {
   }
 
   private ProcessBuilder worker(String... arguments) {
-    String jar = Path.of(System.getProperty(WORKER_JAR)).toAbsolutePath().toString();
-    return inRepository(Stream.concat(Command.java("-jar", jar).stream(), Stream.of(arguments)).toList());
+    List<String> program = Command.java("-cp", System.getProperty("java.class.path"), "dev.agwp.sdk.worker.AgWorker");
+    return inRepository(Stream.concat(program.stream(), Stream.of(arguments)).toList());
   }
 
   private ProcessBuilder inRepository(List<String> command) {

@@ -102,7 +102,7 @@ final class ChangelogTest {
     Path previous = WorkingContractDiff.releases(Checkout.path("spec/released")).stream().filter(release -> !release.endsWith(Contract.load().version()))
         .findFirst().orElseThrow();
 
-    Run run = Run.in(Path.of(""), "changelog", previous.resolve("openapi.yaml").toString(), "openapi.yaml");
+    Run run = Run.in(Checkout.path("spec"), "changelog", previous.resolve("openapi.yaml").toString(), "openapi.yaml");
 
     assertThat(run.errors()).isEmpty();
     Path written = Files.writeString(Path.of("target/contract-changes.md"), run.output().replaceFirst("# Changelog\n", """

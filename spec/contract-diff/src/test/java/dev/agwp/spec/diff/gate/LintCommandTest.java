@@ -3,6 +3,7 @@ package dev.agwp.spec.diff.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.spec.diff.lint.LintRule;
+import dev.agwp.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,6 +88,6 @@ final class LintCommandTest {
 
   @Test
   void our_contract_has_no_hazard_without_a_reason() {
-    assertThat(Run.in(Path.of(""), "lint")).as("fix it, or give the reason in spec/contract-diff.yaml").isEqualTo(new Run(0, "", ""));
+    assertThat(Run.in(Checkout.path("spec"), "lint")).as("fix it, or give the reason in spec/contract-diff.yaml").isEqualTo(new Run(0, "", ""));
   }
 }

@@ -256,7 +256,7 @@ final class SeveralDocumentsTest {
   }
 
   private static String published() {
-    return new Origin(Path.of(""), "contract-diff/report.schema.json").read(System.in);
+    return new Origin(Path.of(""), "report.schema.json").read(System.in);
   }
 
   private void breakBothAndAddOne() throws IOException {

@@ -51,9 +51,9 @@ final class ActionDownloadTest {
     sources = Files.createDirectory(directory.resolve("agwp sources"));
     assets = Files.createDirectories(directory.resolve("site/acme/agwp/releases/download/v7.1.0"));
     bash(sources, """
-        tar -C "$0" -cf - .github server/gate spec/contract-diff | tar -xf -
-        mkdir -p .mvn {spec,server}/src/main
-        touch {spec,server}/pom.xml spec/openapi.yaml
+        tar -C "$0" -cf - .github server/gate spec/contract-diff/{action.yml,build.sh,pom.xml} | tar -xf -
+        mkdir -p .mvn sdk-java/templates {spec{,/attestation,/checks,/contract-diff},sdk-java{,/worker},server/cli}/src/main
+        touch {spec{,/attestation,/checks},sdk-java{,/worker},server/cli}/pom.xml spec/openapi.yaml sdk-java/generator.yaml
         echo '  <version>7.1.0</version>' > pom.xml
         git init -q -b main && git config user.name test && git config user.email test@agwp.example
         git commit -q --allow-empty -m release && git tag -a -m release v7.1.0 && git commit -q --allow-empty -m later

@@ -48,8 +48,8 @@ final class InstallFromRepositoryTest {
   static void commitTheSources() throws IOException {
     Command.installed("git", "git");
     agwp = Files.createDirectory(shared.resolve("agwp"));
-    run(Checkout.ROOT, "tar -cf - .pre-commit-hooks.yaml .github .mvn pom.xml spec/{pom.xml,openapi.yaml,src/main,contract-diff}"
-        + " | tar -xf - -C \"$AGWP\"").orThrow();
+    run(Checkout.ROOT, "tar --exclude=target -cf - .pre-commit-hooks.yaml .github .mvn $(find . -name target -prune -o -name pom.xml -print)"
+        + " spec/{openapi.yaml,src/main,attestation,contract-diff} | tar -xf - -C \"$AGWP\"").orThrow();
     run(agwp, INIT + " && " + COMMIT + " && git tag v0.0.1").orThrow();
   }
 
@@ -141,7 +141,7 @@ final class InstallFromRepositoryTest {
     Path copy = project.resolve("copy");
 
     assertThat(run(copy, printPath).orThrow()).isEqualTo(original);
-    assertThat(run(copy, "echo >> spec/src/main/java/dev/agwp/spec/diff/Rule.java; " + printPath).orThrow()).isNotEqualTo(original);
+    assertThat(run(copy, "echo >> spec/contract-diff/src/main/java/dev/agwp/spec/diff/Rule.java; " + printPath).orThrow()).isNotEqualTo(original);
   }
 
   @Test
