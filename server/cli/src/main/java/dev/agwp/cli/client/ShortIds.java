@@ -1,19 +1,25 @@
 package dev.agwp.cli.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.checks.git.GitCommit;
 import dev.agwp.cli.jobs.JobText;
 import dev.agwp.cli.output.Table;
-import dev.agwp.cli.queues.QueuesCommand;
+import dev.agwp.sdk.AgwpClient;
+import dev.agwp.sdk.AgwpException;
+import dev.agwp.sdk.Queries.ListGatesQuery;
+import dev.agwp.sdk.Queries.ListJobsQuery;
+import dev.agwp.sdk.Queries.ListQueuesQuery;
+import dev.agwp.sdk.model.Gate;
+import dev.agwp.sdk.model.Job;
 import dev.agwp.spec.text.DisplayText;
 import dev.agwp.spec.text.InvalidInputException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -39,10 +45,10 @@ public final class ShortIds {
       return id;
     }
     String suffix = id.toLowerCase(Locale.ROOT);
-    List<JsonNode> jobs = jobsEndingWith(server, suffix);
-    requireUnique(jobs, "Several job IDs end with " + suffix, job -> String.join("  ", job.path("job_id").asText(), JobText.state(job),
-        job.path("queue").asText(), JobText.name(job)));
-    return jobs.isEmpty() ? id : jobs.get(0).path("job_id").asText();
+    List<Job> jobs = jobsEndingWith(server.api(), suffix);
+    requireUnique(jobs, "Several job IDs end with " + suffix,
+        job -> String.join("  ", job.getJobId(), JobText.state(job), job.getQueue(), JobText.name(job)));
+    return jobs.isEmpty() ? id : jobs.get(0).getJobId();
   }
 
   /** Returns the full ID of a gated commit, or the specified digits if no gate has the commit. */
@@ -52,11 +58,11 @@ public final class ShortIds {
       if (prefix.length() == SHA_1_DIGITS || prefix.length() == SHA_256_DIGITS) {
         return prefix;
       }
-      List<JsonNode> gates = gatesOfCommit(server, prefix);
+      List<Gate> gates = gatesOfCommit(server, prefix);
       if (gates.isEmpty()) {
         command.commandLine().getErr().println("No gate has a commit that starts with " + prefix + ". For other jobs, specify the full commit ID.");
       }
-      return gates.isEmpty() ? prefix : gates.get(0).path("commit").asText();
+      return gates.isEmpty() ? prefix : gates.get(0).getCommit();
     } catch (InvalidInputException unknown) {
       throw new ParameterException(command.commandLine(), revision + " is neither 4 or more digits of a commit nor a revision of this repository");
     }
@@ -72,35 +78,33 @@ public final class ShortIds {
    *
    * @throws CallFailed if several commits match
    */
-  public static List<JsonNode> gatesOfCommit(Server server, String prefix) {
-    List<JsonNode> gates = server.list("/v1/gates?page_size=100&commit=" + prefix, "gates").toList();
-    List<JsonNode> oneForEachCommit = gates.stream().collect(Collectors.toMap(gate -> gate.path("commit"), gate -> gate, (newer, older) -> newer))
-        .values().stream().sorted(Comparator.comparing(gate -> gate.path("commit").asText())).toList();
-    requireUnique(oneForEachCommit, "Several commits start with " + prefix,
-        gate -> gate.path("commit").asText() + "  " + gate.path("subject_line").asText());
+  public static List<Gate> gatesOfCommit(Server server, String prefix) {
+    List<Gate> gates = server.api().listGatesAll(new ListGatesQuery().commit(prefix).pageSize(100)).stream().toList();
+    Map<String, Gate> newestByCommit = new TreeMap<>();
+    gates.forEach(gate -> newestByCommit.putIfAbsent(gate.getCommit(), gate));
+    requireUnique(List.copyOf(newestByCommit.values()), "Several commits start with " + prefix,
+        gate -> gate.getCommit() + "  " + Objects.toString(gate.getSubjectLine(), ""));
     return gates;
   }
 
-  private static List<JsonNode> jobsEndingWith(Server server, String suffix) {
-    return accessibleJobs(server, "/v1/jobs?page_size=1000&id_suffix=" + suffix).limit(MAX_LISTED + 1L).toList();
-  }
-
-  /** A token that is restricted to queues can list only one queue at a time. */
-  private static Stream<JsonNode> accessibleJobs(Server server, String path) {
+  private static List<Job> jobsEndingWith(AgwpClient api, String suffix) {
+    ListJobsQuery query = new ListJobsQuery().idSuffix(suffix).pageSize(MAX_LISTED + 1);
     try {
-      return server.list(path, "jobs");
-    } catch (CallFailed failed) {
-      if (!failed.isForbidden()) {
-        throw failed;
+      return api.listJobsAll(query).stream().limit(MAX_LISTED + 1L).toList();
+    } catch (AgwpException failure) {
+      if (!failure.isFromServer() || failure.status() != 403) {
+        throw failure;
       }
-      return QueuesCommand.all(server).flatMap(queue -> server.list(path + "&queue=" + Server.encoded(queue.path("queue").asText()), "jobs"));
+      // A token that is restricted to queues can list only one queue at a time.
+      return api.listQueuesAll(new ListQueuesQuery().pageSize(1000)).stream()
+          .flatMap(queue -> api.listJobsAll(query.queue(queue.getQueue())).stream()).limit(MAX_LISTED + 1L).toList();
     }
   }
 
-  private static void requireUnique(List<JsonNode> matches, String problem, Function<JsonNode, String> describe) {
+  private static <T> void requireUnique(List<T> matches, String problem, Function<T, String> describe) {
     if (matches.size() > 1) {
-      String listed = matches.stream().limit(MAX_LISTED).map(match -> System.lineSeparator() + "  " + DisplayText.printable(describe.apply(match)).strip())
-          .collect(Collectors.joining());
+      String listed = matches.stream().limit(MAX_LISTED)
+          .map(match -> System.lineSeparator() + "  " + DisplayText.printable(describe.apply(match)).strip()).collect(Collectors.joining());
       throw new CallFailed(409, problem + ". Specify one of these" + (matches.size() > MAX_LISTED ? ", or more characters:" : ":") + listed);
     }
   }

@@ -107,7 +107,8 @@ final class GateRun {
   private void collect() {
     for (CheckState check : jobs.evaluation().checks()) {
       if (check.status() != CheckStatus.PASSED && check.job().path("attempts").asLong() > 0) {
-        Optional.of(retrying(() -> LogTail.read(server, check.job()))).filter(log -> !log.isEmpty())
+        Optional.of(retrying(() -> server.readOnly(() ->
+            LogTail.read(server.api(), check.job().path("job_id").asText(), check.job().path("summary").asText())))).filter(log -> !log.isEmpty())
             .ifPresent(log -> logTails.put(check.name(), log));
       }
       if ((check.status() == CheckStatus.PASSED || check.status() == CheckStatus.FAILED) && jobs.definition().needsStatement(check.check())) {

@@ -43,13 +43,13 @@ final class GatesShow extends RemoteCommand {
 
   private String newestOfCommit(Server server) {
     String prefix = commitPrefix();
-    List<JsonNode> gates = ShortIds.gatesOfCommit(server, prefix);
+    var gates = ShortIds.gatesOfCommit(server, prefix);
     if (gates.isEmpty()) {
       throw new CallFailed(404, "No gate was found for commit " + prefix + ".");
     }
     gates.stream().skip(1).forEach(older -> err().println(
-        DisplayText.printable("The commit also has the older gate " + older.path("gate_id").asText() + ": " + older.path("decision").asText() + ".")));
-    return gates.get(0).path("gate_id").asText();
+        DisplayText.printable("The commit also has the older gate " + older.getGateId() + ": " + older.getDecision() + ".")));
+    return gates.get(0).getGateId();
   }
 
   private String commitPrefix() {

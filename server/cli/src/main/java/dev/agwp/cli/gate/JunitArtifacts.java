@@ -1,6 +1,6 @@
 package dev.agwp.cli.gate;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.sdk.model.Artifact;
 import dev.agwp.checks.run.JunitXml;
 import dev.agwp.checks.run.SignedArtifact;
 import dev.agwp.checks.run.TestCase;
@@ -21,10 +21,10 @@ final class JunitArtifacts {
   static List<TestCase> read(Server server, String jobId, long counted, Consumer<String> messages) {
     List<TestCase> tests = new ArrayList<>();
     try {
-      for (JsonNode artifact : ArtifactDownload.list(server, jobId)) {
-        if (artifact.path("kind").asText().equals(SignedArtifact.JUNIT)) {
+      for (Artifact artifact : ArtifactDownload.list(server.api(), jobId)) {
+        if (SignedArtifact.JUNIT.equals(artifact.getKind())) {
           ByteArrayOutputStream content = new ByteArrayOutputStream();
-          ArtifactDownload.copy(server, artifact, content);
+          ArtifactDownload.copy(server.api(), artifact, content);
           tests.addAll(JunitXml.read(new ByteArrayInputStream(content.toByteArray())));
         }
       }

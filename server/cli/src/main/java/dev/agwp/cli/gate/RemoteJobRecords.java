@@ -26,7 +26,8 @@ final class RemoteJobRecords implements JobRecords {
   }
 
   Optional<byte[]> attestation(JsonNode job) {
-    return attestations.computeIfAbsent(job.path("job_id").asText(), id -> JobsAttestation.download(server, job));
+    return attestations.computeIfAbsent(job.path("job_id").asText(),
+        id -> server.readOnly(() -> JobsAttestation.download(server.api(), id, job.path("attestation_digest").textValue())));
   }
 
   @Override

@@ -1,11 +1,16 @@
 package dev.agwp.cli.jobs;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.checks.run.TestSummary;
-import dev.agwp.cli.client.Server;
+import dev.agwp.cli.client.Json;
 import dev.agwp.cli.output.Table;
+import dev.agwp.sdk.JobState;
+import dev.agwp.sdk.model.Job;
+import dev.agwp.spec.text.DisplayText;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,31 +24,47 @@ final class JobTable {
 
   private JobTable() {}
 
-  static Table of(List<JsonNode> jobs, Server server) {
+  static Table of(List<Job> jobs, Instant now) {
     Table table = new Table("JOB", "STATE", "QUEUE", "NAME", "AGE", "DURATION", "TRIES", "HOLDER", "LABELS", "COMMIT", "DETAILS")
         .omitIfEmpty("COMMIT").shortenIds("JOB").truncate("DETAILS", 60).hide("LABELS").hide("HOLDER").truncate("NAME", 24).truncate("DETAILS", 36)
         .hide("TRIES").hide("DURATION").truncate("NAME", 16).truncate("DETAILS", 28).hide("QUEUE").hide("COMMIT").hide("AGE").truncate("NAME", 10)
         .truncate("DETAILS", 10);
-    Instant now = server.now();
-    for (JsonNode job : jobs) {
+    for (Job job : jobs) {
       Optional<String> failedTests = failedTests(job);
-      boolean showsOutput = failedTests.isEmpty() && job.path("state").asText().equals("succeeded");
-      String details = showsOutput ? endOf(job.path("summary").asText())
-          : Table.startOf(failedTests.orElseGet(() -> JobText.details(job, server, JobTable::endOf)), 2 * MAX_DETAILS_WIDTH);
-      table.row(job.path("job_id").asText(), JobText.state(job), job.path("queue").asText(), JobText.name(job), JobText.age(job, "created_at", now),
-          JobText.duration(job, now), JobText.tries(job), job.path("claimed_by").asText(), JobText.labels(job), commit(job), details);
+      boolean showsOutput = failedTests.isEmpty() && job.getState().equals(JobState.SUCCEEDED);
+      String details = showsOutput ? endOf(JobText.summary(job))
+          : Table.startOf(failedTests.orElseGet(() -> JobText.details(job, now, JobTable::endOf)), 2 * MAX_DETAILS_WIDTH);
+      table.row(job.getJobId(), JobText.state(job), job.getQueue(), JobText.name(job), DisplayText.age(job.getCreatedAt().toInstant(), now),
+          duration(job, now), job.getAttemptsUsed() + "/" + job.getMaxAttempts(), job.getClaimedBy(),
+          job.getLabels() == null ? "" : String.join(",", job.getLabels()), commit(job), details);
       // A summary of one line is a sentence, whose start matters most.
-      if (showsOutput && (job.path("summary").asText().strip().lines().count() > 1 || details.startsWith(Table.ELLIPSIS))) {
+      if (showsOutput && (JobText.summary(job).lines().count() > 1 || details.startsWith(Table.ELLIPSIS))) {
         table.keepEndOfLastCell();
       }
     }
     return table;
   }
 
+  /** Returns how long the current or final attempt has run. A queued or cancelled job does not record when its last attempt ended. */
+  private static String duration(Job job, Instant now) {
+    if (job.getClaimedAt() == null || !List.of(JobState.CLAIMED, JobState.SUCCEEDED, JobState.DEAD).contains(job.getState())) {
+      return "";
+    }
+    Instant end = job.getFinishedAt() == null ? now : job.getFinishedAt().toInstant();
+    // The server's Date header has whole seconds, so it can precede the claim.
+    long seconds = Math.max(0, Duration.between(job.getClaimedAt().toInstant(), end).toSeconds());
+    if (seconds < 60) {
+      return seconds + "s";
+    }
+    return seconds < 3600 ? String.format(Locale.ROOT, "%dm%02ds", seconds / 60, seconds % 60)
+        : String.format(Locale.ROOT, "%dh%02dm", seconds / 3600, seconds / 60 % 60);
+  }
+
   /** The names come first, so that a narrow terminal still shows them. */
-  private static Optional<String> failedTests(JsonNode job) {
-    return TestSummary.inResult(job.path("result")).filter(tests -> tests.failed() > 0).map(tests -> tests.failures().isEmpty() ? tests.headline()
-        : tests.failures().stream().map(TestSummary.Failure::name).collect(Collectors.joining(", ")) + " (" + tests.headline() + ")");
+  private static Optional<String> failedTests(Job job) {
+    return Optional.ofNullable(job.getResult()).map(Json::tree).flatMap(TestSummary::inResult).filter(tests -> tests.failed() > 0)
+        .map(tests -> tests.failures().isEmpty() ? tests.headline()
+            : tests.failures().stream().map(TestSummary.Failure::name).collect(Collectors.joining(", ")) + " (" + tests.headline() + ")");
   }
 
   private static String endOf(String output) {
@@ -51,8 +72,8 @@ final class JobTable {
     return Table.endOf(text.strip().replaceAll("\\s+", " "), MAX_DETAILS_WIDTH);
   }
 
-  private static String commit(JsonNode job) {
-    String subject = job.path("subject").asText();
+  private static String commit(Job job) {
+    String subject = Objects.toString(job.getSubject(), "");
     return subject.startsWith(COMMIT_SUBJECT) ? "%.8s".formatted(subject.substring(COMMIT_SUBJECT.length())) : "";
   }
 }

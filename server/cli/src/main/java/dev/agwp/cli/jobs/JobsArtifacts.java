@@ -1,12 +1,13 @@
 package dev.agwp.cli.jobs;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.checks.run.SafeFiles;
+import dev.agwp.cli.client.Json;
 import dev.agwp.cli.client.RemoteCommand;
 import dev.agwp.cli.client.Retries;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.client.ShortIds;
 import dev.agwp.cli.output.Table;
+import dev.agwp.sdk.model.Artifact;
 import dev.agwp.spec.text.DisplayText;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -53,13 +54,13 @@ final class JobsArtifacts extends RemoteCommand {
   @Override
   protected int run(Server server) {
     id = ShortIds.job(server, id);
-    List<JsonNode> all = ArtifactDownload.list(server, id);
+    List<Artifact> all = ArtifactDownload.list(server.api(), id);
     List<String> missing = names.stream().filter(name -> all.stream().noneMatch(artifact -> matches(artifact, name))).toList();
     if (!missing.isEmpty()) {
       err().println("Job " + id + " has no artifact " + String.join(", ", missing) + ". Use --list without a name to see its artifacts.");
       return NOT_DONE;
     }
-    List<JsonNode> selected = all.stream().filter(artifact -> names.isEmpty() || names.stream().anyMatch(name -> matches(artifact, name))).toList();
+    List<Artifact> selected = all.stream().filter(artifact -> names.isEmpty() || names.stream().anyMatch(name -> matches(artifact, name))).toList();
     if (listOnly) {
       printList(selected);
       return DONE;
@@ -72,9 +73,9 @@ final class JobsArtifacts extends RemoteCommand {
       if (!overwrite && reportConflicts(selected)) {
         return NOT_DONE;
       }
-      for (JsonNode artifact : selected) {
+      for (Artifact artifact : selected) {
         Path file = download(server, artifact);
-        out().println(json ? Server.text(artifact) : DisplayText.printable(file.normalize().toString()));
+        out().println(json ? Json.line(artifact) : DisplayText.printable(file.normalize().toString()));
       }
       return DONE;
     } catch (IOException unwritable) {
@@ -86,10 +87,10 @@ final class JobsArtifacts extends RemoteCommand {
   }
 
   /** Returns whether any artifact would replace something else. Checking all of them first avoids a mix of old and new files. */
-  private boolean reportConflicts(List<JsonNode> artifacts) throws IOException {
+  private boolean reportConflicts(List<Artifact> artifacts) throws IOException {
     boolean found = false;
-    for (JsonNode artifact : artifacts) {
-      Path file = SafeFiles.resolve(directory, artifact.path("name").asText());
+    for (Artifact artifact : artifacts) {
+      Path file = SafeFiles.resolve(directory, artifact.getName());
       if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !ArtifactDownload.isCopy(file, artifact)) {
         err().println(DisplayText.printable(file.normalize() + " exists and differs from the artifact."));
         found = true;
@@ -101,42 +102,41 @@ final class JobsArtifacts extends RemoteCommand {
     return found;
   }
 
-  private static boolean matches(JsonNode artifact, String fileOrDirectory) {
-    return (artifact.path("name").asText() + "/").startsWith(fileOrDirectory.endsWith("/") ? fileOrDirectory : fileOrDirectory + "/");
+  private static boolean matches(Artifact artifact, String fileOrDirectory) {
+    return (artifact.getName() + "/").startsWith(fileOrDirectory.endsWith("/") ? fileOrDirectory : fileOrDirectory + "/");
   }
 
-  private void printList(List<JsonNode> artifacts) {
+  private void printList(List<Artifact> artifacts) {
     if (json) {
-      artifacts.forEach(artifact -> out().println(Server.text(artifact)));
+      artifacts.forEach(artifact -> out().println(Json.line(artifact)));
       return;
     }
     Table table = new Table("NAME", "BYTES", "KIND", "DIGEST").hide("DIGEST").hide("KIND");
-    artifacts.forEach(each -> table.row(each.path("name").asText(), each.path("size").asText(), each.path("kind").asText(),
-        each.path("digest").asText()));
+    artifacts.forEach(each -> table.row(each.getName(), each.getSize().toString(), each.getKind(), each.getDigest()));
     out().println(table.text(command().commandLine().getColorScheme().ansi()));
     if (artifacts.isEmpty()) {
       err().println("Job " + id + " has no artifacts.");
     }
   }
 
-  private Path download(Server server, JsonNode artifact) throws IOException {
-    Path file = SafeFiles.resolve(directory, artifact.path("name").asText());
+  private Path download(Server server, Artifact artifact) throws IOException {
+    Path file = SafeFiles.resolve(directory, artifact.getName());
     if (overwrite || !ArtifactDownload.isCopy(file, artifact)) {
       write(server, artifact, file);
     }
-    if (artifact.path("executable").asBoolean() && !file.toFile().setExecutable(true, false)) {
-      err().println("Warning: cannot make " + DisplayText.printable(artifact.path("name").asText()) + " executable.");
+    if (Boolean.TRUE.equals(artifact.getExecutable()) && !file.toFile().setExecutable(true, false)) {
+      err().println("Warning: cannot make " + DisplayText.printable(artifact.getName()) + " executable.");
     }
     return file;
   }
 
   /** A file gets its name only after its digest is checked, so a failed download neither looks complete nor destroys an existing file. */
-  private void write(Server server, JsonNode artifact, Path file) throws IOException {
+  private void write(Server server, Artifact artifact, Path file) throws IOException {
     String draftName = ".agwp-" + UUID.randomUUID() + ".tmp";
     Path draft = directory.resolve(draftName);
     try {
       try (OutputStream content = SafeFiles.create(directory, draftName)) {
-        ArtifactDownload.copy(path -> retries.get(server, path), artifact, content);
+        ArtifactDownload.copy(retries.api(server), artifact, content);
       }
       SafeFiles.createParents(file);
       if (overwrite) {

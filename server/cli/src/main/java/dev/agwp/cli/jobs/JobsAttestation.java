@@ -1,11 +1,14 @@
 package dev.agwp.cli.jobs;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.attestation.Sha256;
 import dev.agwp.cli.client.CallFailed;
 import dev.agwp.cli.client.RemoteCommand;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.client.ShortIds;
+import dev.agwp.sdk.AgwpClient;
+import dev.agwp.sdk.AgwpException;
+import dev.agwp.sdk.model.Job;
+import dev.agwp.sdk.nullness.Nullable;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -35,8 +38,8 @@ public final class JobsAttestation extends RemoteCommand {
   @Override
   protected int run(Server server) {
     id = ShortIds.job(server, id);
-    JsonNode job = server.get("/v1/jobs/" + Server.encoded(id));
-    Optional<byte[]> attestation = download(server, job);
+    Job job = server.api().getJob(id);
+    Optional<byte[]> attestation = download(server.api(), id, job.getAttestationDigest());
     if (attestation.isEmpty()) {
       err().println("Job " + id + " (" + JobText.state(job) + ") has no attestation.");
       return NOT_DONE;
@@ -71,24 +74,23 @@ public final class JobsAttestation extends RemoteCommand {
   /**
    * Returns the job's attestation, or nothing if it never had one or retention has deleted it.
    *
-   * @throws CallFailed if the bytes do not have the job's {@code attestation_digest}
+   * @throws CallFailed if the bytes do not have the digest, which is the job's {@code attestation_digest}
    */
-  public static Optional<byte[]> download(Server server, JsonNode job) {
-    if (!job.hasNonNull("attestation_digest")) {
+  public static Optional<byte[]> download(AgwpClient api, String jobId, @Nullable String digest) {
+    if (digest == null) {
       return Optional.empty();
     }
-    String jobId = job.path("job_id").asText();
     try {
-      byte[] attestation = server.download("/v1/jobs/" + jobId + "/attestation");
-      if (!Sha256.of(attestation).equals(job.path("attestation_digest").asText())) {
+      byte[] attestation = api.getAttestation(jobId);
+      if (!Sha256.of(attestation).equals(digest)) {
         throw new CallFailed(200, "The attestation of job " + jobId + " does not match its digest. Check for a proxy that changes responses.");
       }
       return Optional.of(attestation);
-    } catch (CallFailed failed) {
-      if (failed.isNotFound()) {
+    } catch (AgwpException failure) {
+      if (failure.isFromServer() && failure.status() == 404) {
         return Optional.empty();
       }
-      throw failed;
+      throw failure;
     }
   }
 }

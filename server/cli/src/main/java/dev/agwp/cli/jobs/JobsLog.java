@@ -1,15 +1,18 @@
 package dev.agwp.cli.jobs;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.cli.client.CallFailed;
 import dev.agwp.cli.client.RemoteCommand;
 import dev.agwp.cli.client.Retries;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.client.ShortIds;
+import dev.agwp.sdk.AgwpClient;
+import dev.agwp.sdk.AgwpException;
+import dev.agwp.sdk.Queries.GetJobLogQuery;
+import dev.agwp.sdk.model.Job;
+import dev.agwp.sdk.model.JobLog;
 import dev.agwp.spec.text.CiCommandFilter;
 import dev.agwp.spec.text.DisplayText;
 import java.io.PrintWriter;
-import java.util.Base64;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -54,16 +57,17 @@ final class JobsLog extends RemoteCommand {
     // Ctrl-C must not leave the terminal coloured.
     Runtime.getRuntime().addShutdownHook(new Thread(() -> resetColoursAtExit(printer), "agwp-reset-colours"));
     try {
-      JsonNode first = retries.get(server, jobPath() + "/log" + attempt.map(number -> "?attempt=" + number).orElse(""));
-      long printed = first.path("attempt").asLong();
+      AgwpClient api = retries.api(server);
+      JobLog first = api.getJobLog(id, new GetJobLogQuery().attempt(attempt.orElse(null)));
+      long printed = first.getAttempt();
       if (printed > 0) {
-        printAttempt(server, printer, first);
+        printAttempt(api, printer, first);
       } else {
-        err().println(follow && !first.path("complete").asBoolean() ? "Waiting for a worker to claim the job."
+        err().println(follow && !first.getComplete() ? "Waiting for a worker to claim the job."
             : "The job has no log, because no worker has claimed it.");
       }
       if (follow) {
-        followLaterAttempts(server, printer, printed);
+        followLaterAttempts(api, printer, printed);
       }
       return DONE;
     } finally {
@@ -76,48 +80,47 @@ final class JobsLog extends RemoteCommand {
     CompletableFuture.runAsync(printer::endSection).completeOnTimeout(null, 1, TimeUnit.SECONDS).join();
   }
 
-  private void printAttempt(Server server, LogPrinter printer, JsonNode first) {
-    JsonNode part = first;
+  private void printAttempt(AgwpClient api, LogPrinter printer, JobLog first) {
+    JobLog part = first;
     long offset = 0;
     while (true) {
-      long omitted = part.path("offset").asLong() - offset;
+      long omitted = part.getOffset() - offset;
       if (omitted > 0) {
         printer.endSection();
         out().println("[... " + omitted + " bytes omitted ...]");
       }
-      printer.print(Base64.getDecoder().decode(part.path("data").asText()));
-      boolean advanced = part.path("next_offset").asLong() > offset;
-      offset = Math.max(offset, part.path("next_offset").asLong());
+      printer.print(Objects.requireNonNullElse(part.getData(), new byte[0]));
+      boolean advanced = part.getNextOffset() > offset;
+      offset = Math.max(offset, part.getNextOffset());
       // Without --follow, the first response fixes the end: a running job may write faster than this command reads.
-      boolean hasMore = follow || (advanced && offset < first.path("size").asLong());
-      if (part.path("complete").asBoolean() || !hasMore || !isOutputTaken()) {
+      boolean hasMore = follow || (advanced && offset < first.getSize());
+      if (part.getComplete() || !hasMore || !isOutputTaken()) {
         break;
       }
       // A server that is shutting down ends long polls immediately.
       if (!advanced && !Server.pause(1)) {
         break;
       }
-      part = retries.get(server,
-          jobPath() + "/log?attempt=" + first.path("attempt") + "&offset=" + offset + (follow ? "&wait_seconds=" + WAIT_SECONDS : ""));
+      part = api.getJobLog(id, new GetJobLogQuery().attempt(first.getAttempt()).offset(offset).waitSeconds(follow ? WAIT_SECONDS : null));
     }
     printer.endSection();
-    if (part.has("error")) {
-      err().println("Attempt " + first.path("attempt") + " ended with " + DisplayText.printable(JobText.error(part.path("error"))).strip());
+    if (part.getError() != null) {
+      err().println("Attempt " + first.getAttempt() + " ended with " + DisplayText.printable(JobText.error(part.getError(), text -> text)).strip());
     }
   }
 
-  private void followLaterAttempts(Server server, LogPrinter printer, long lastPrinted) {
+  private void followLaterAttempts(AgwpClient api, LogPrinter printer, long lastPrinted) {
     long current = lastPrinted;
     while (isOutputTaken()) {
-      JsonNode job = retries.get(server, jobPath());
-      long latest = job.path("attempts").asLong();
+      Job job = api.getJob(id);
+      long latest = job.getAttempts();
       if (latest > current) {
         current = latest - current > MAX_ATTEMPTS_BEHIND ? latest : current + 1;
-        findAttempt(server, current).ifPresent(first -> {
-          err().println("Attempt " + first.path("attempt") + ":");
-          printAttempt(server, printer, first);
+        findAttempt(api, current).ifPresent(first -> {
+          err().println("Attempt " + first.getAttempt() + ":");
+          printAttempt(api, printer, first);
         });
-      } else if (job.has("finished_at")) {
+      } else if (job.getFinishedAt() != null) {
         err().println("The job has finished: " + DisplayText.printable(JobText.state(job)) + ".");
         return;
       } else if (!Server.pause(1)) {
@@ -127,18 +130,14 @@ final class JobsLog extends RemoteCommand {
   }
 
   /** Returns the first part of an attempt's log, or nothing if no claim had this number. */
-  private Optional<JsonNode> findAttempt(Server server, long number) {
+  private Optional<JobLog> findAttempt(AgwpClient api, long number) {
     try {
-      return Optional.of(retries.get(server, jobPath() + "/log?attempt=" + number));
-    } catch (CallFailed failed) {
-      if (failed.isNotFound()) {
+      return Optional.of(api.getJobLog(id, new GetJobLogQuery().attempt(number)));
+    } catch (AgwpException failure) {
+      if (failure.isFromServer() && failure.status() == 404) {
         return Optional.empty();
       }
-      throw failed;
+      throw failure;
     }
-  }
-
-  private String jobPath() {
-    return "/v1/jobs/" + Server.encoded(id);
   }
 }

@@ -1,10 +1,14 @@
 package dev.agwp.cli.jobs;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.cli.audit.AuditLog;
+import dev.agwp.cli.client.Json;
 import dev.agwp.cli.client.RemoteCommand;
 import dev.agwp.cli.client.Retries;
 import dev.agwp.cli.client.Server;
+import dev.agwp.sdk.AgwpClient;
+import dev.agwp.sdk.Queries.WatchEventsQuery;
+import dev.agwp.sdk.model.AuditEvent;
+import dev.agwp.sdk.model.WatchEventsResponse;
 import dev.agwp.spec.text.DisplayText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,13 +32,14 @@ final class JobsTail extends RemoteCommand {
 
   @Override
   protected int run(Server server) {
-    JsonNode page = retries.get(server, "/v1/events");
+    AgwpClient api = retries.api(server);
+    WatchEventsResponse page = api.watchEvents();
     do {
-      page = retries.get(server, "/v1/events?wait_seconds=20&after=" + page.path("last_seq"));
-      for (JsonNode event : page.path("events")) {
-        String line = DisplayText.printable(String.join("  ", AuditLog.cells(event)));
-        if (event.has("job_id") && line.contains(text)) {
-          out().println(json ? Server.text(event) : line);
+      page = api.watchEvents(new WatchEventsQuery().after(page.getLastSeq()).waitSeconds(20));
+      for (AuditEvent event : page.getEvents()) {
+        String line = DisplayText.printable(String.join("  ", AuditLog.cells(Json.tree(event))));
+        if (event.getJobId() != null && line.contains(text)) {
+          out().println(json ? Json.line(event) : line);
         }
       }
     } while (isOutputTaken());
