@@ -13,7 +13,7 @@
   <description>Finds breaking changes in OpenAPI documents.</description>
 
   <properties>
-    <!-- The report format of the contract-diff execution below. -->
+    <!-- The report format of the profile "changes". -->
     <format>table</format>
   </properties>
 
@@ -54,32 +54,6 @@
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
         </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- See spec/README.md. -->
-            <id>contract-diff</id>
-            <configuration>
-              <mainClass>dev.agwp.spec.diff.gate.WorkingContractDiff</mainClass>
-              <arguments>
-                <argument>${project.basedir}/../released</argument>
-                <argument>${format}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- See measurements.md. -->
-            <id>measure</id>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <classpathScope>test</classpathScope>
-              <commandlineArgs>-cp %classpath dev.agwp.spec.diff.Measure ${measure}</commandlineArgs>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
@@ -151,6 +125,65 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <!-- Lists the changes of our own contract: see spec/README.md. -->
+      <id>changes</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>changes</id>
+                <phase>process-classes</phase>
+                <goals>
+                  <goal>java</goal>
+                </goals>
+                <configuration>
+                  <mainClass>dev.agwp.spec.diff.gate.WorkingContractDiff</mainClass>
+                  <arguments>
+                    <argument>${project.basedir}/../released</argument>
+                    <argument>${format}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- See measurements.md. -->
+      <id>measure</id>
+      <activation>
+        <property>
+          <name>measure</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>measure</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <classpathScope>test</classpathScope>
+                  <commandlineArgs>-cp %classpath dev.agwp.spec.diff.Measure ${measure}</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -90,7 +90,8 @@ final class SpringBootSampleTest {
         assertThat(log).content().contains("Rolled back an order of 250000 cents");
         assertThat(client.listJobs(new ListJobsQuery().queue("billing")).getJobs()).as("jobs before the relay runs").isEmpty();
 
-        String relay = "agwp-server() { java -XX:TieredStopAtLevel=1 -jar \"$CHECKOUT/server/app/target/agwp-server.jar\" \"$@\"; }\n" + command("relay");
+        String relay = "agwp-server() { java -XX:TieredStopAtLevel=1 -jar \"$CHECKOUT/server/app/target/agwp-server.jar\" \"$@\"; }\n"
+            + command("relay");
         assertThat(bash(project, Map.of("AGWP_SERVER", server.uri().toString(), "DATABASE", database), relay))
             .contains("Rows enqueued: 1. Rows set aside: 0.");
         awaitOutput(shop, INVOICE_WRITTEN);

@@ -15,8 +15,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Renders picocli's model as Markdown, and compares it with the generated regions of the manual. */
 public final class CommandReference {
-  private static final String UPDATE = "mvn -q -pl sdk-java -am verify -Dtest='*CommandReferenceTest' -Dsurefire.failIfNoSpecifiedTests=false"
-      + " -DupdateDocs";
+  private static final String UPDATE = "mvn -q -pl server/app -am test -Dtest='*CommandReferenceTest' -DupdateDocs";
   private static final Pattern CODE = Pattern.compile("(?<![\\w-])--[a-z][a-z-]*|(https?://|jdbc:)\\S*\\w|\\{.*}|\"[^\"]*\"|\\w*\\*(\\.\\w+)*"
       + "|\\w+_[\\w<>]+");
 

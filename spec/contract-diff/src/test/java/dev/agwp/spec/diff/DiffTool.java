@@ -44,7 +44,7 @@ enum DiffTool {
   /** As a process of its own. */
   Command.Finished run(Path before, Path after) {
     List<String> program = switch (this) {
-      case CONTRACT_DIFF -> List.of("contract-diff/contract-diff.sh");
+      case CONTRACT_DIFF -> List.of("./contract-diff.sh");
       case CONTRACT_DIFF_JAR -> List.of("java", "-jar", "target/contract-diff.jar");
       case OASDIFF -> List.of("oasdiff", "breaking", "--fail-on", "WARN", "--allow-external-refs=false");
       case OPENAPI_DIFF -> Command.java("-cp", System.getProperty("java.class.path"), DiffTool.class.getName());

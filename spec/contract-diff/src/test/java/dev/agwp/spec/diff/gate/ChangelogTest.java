@@ -99,7 +99,8 @@ final class ChangelogTest {
   @Test
   void the_page_of_our_contract_changes_is_what_changelog_writes() throws IOException {
     // A release that is being cut is compared with the release before it.
-    Path previous = WorkingContractDiff.releases(Checkout.path("spec/released")).stream().filter(release -> !release.endsWith(Contract.load().version()))
+    Path previous = WorkingContractDiff.releases(Checkout.path("spec/released")).stream()
+        .filter(release -> !release.endsWith(Contract.load().version()))
         .findFirst().orElseThrow();
 
     Run run = Run.in(Checkout.path("spec"), "changelog", previous.resolve("openapi.yaml").toString(), "openapi.yaml");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The gate as somebody else's CI runs it. */
 final class ContractDiffCommandTest {
-  private static final String OLD = "released/1.0.0/openapi.yaml";
+  private static final String OLD = "../released/1.0.0/openapi.yaml";
   private static String fenced;
 
   @TempDir

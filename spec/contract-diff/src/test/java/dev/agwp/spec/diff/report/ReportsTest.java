@@ -167,7 +167,7 @@ final class ReportsTest {
     Path installed = Tool.ofNode("spectral").getParent().getParent().getParent();
     write("sarif.json", report("sarif"));
 
-    Command.run(installed, List.of("node", Checkout.path("spec/lint/sarif.js").toAbsolutePath().toString(), folder.resolve("sarif.json").toString())).orThrow();
+    Command.run(installed, List.of("node", Checkout.path("spec/lint/sarif.js").toString(), folder.resolve("sarif.json").toString())).orThrow();
     JsonNode results = new ObjectMapper().readTree(report("sarif")).at("/runs/0/results");
     assertThat(results).hasSize(1);
     assertThat(results.at("/0/locations/0/physicalLocation").toString())

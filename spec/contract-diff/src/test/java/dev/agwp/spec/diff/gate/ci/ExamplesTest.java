@@ -406,10 +406,13 @@ final class ExamplesTest {
   @Thorough
   void the_launcher_starts_from_its_archive_and_reports_the_same() throws IOException {
     // Classes are archived from jars only.
-    Path classes = folder.resolve("classes.jar");
-    Command.run(Path.of("target/classes"), List.of("jar", "cf", classes.toString(), "dev")).orThrow();
+    List<String> names = new ArrayList<>();
+    for (String module : List.of("spec/contract-diff", "spec", "spec/attestation")) {
+      String jar = Path.of(module).getFileName() + "-classes.jar";
+      Command.run(Checkout.path(module, "target/classes"), List.of("jar", "cf", folder.resolve(jar).toString(), "dev")).orThrow();
+      names.add("../../" + jar);
+    }
     Stream<String> libraries = classPath().filter(entry -> entry.matches(".*(jackson|snakeyaml|picocli).*\\.jar"));
-    List<String> names = new ArrayList<>(List.of("../../classes.jar"));
     libraries.forEach(library -> names.add(clone.resolve("tools").relativize(Path.of(library)).toString()));
     writeJar(clone.resolve("tools/contract-diff.jar"), names.stream());
     Files.copy(EXAMPLES.resolve("contract-diff.sh"), clone.resolve("tools/contract-diff.sh"));
