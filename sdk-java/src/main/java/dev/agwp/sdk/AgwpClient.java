@@ -56,6 +56,7 @@ public class AgwpClient extends Operations implements AutoCloseable {
     private int triesMax = TRIES_MAX_DEFAULT;
     private @Nullable Supplier<String> token;
     private boolean insecureToken;
+    private boolean checksVersionBeforeChanges;
     private ObjectMapper json = ExactDecimals.JSON;
     private @Nullable SSLContext sslContext;
     private Consumer<HttpResponse<?>> responseListener = response -> {};
@@ -101,6 +102,15 @@ public class AgwpClient extends Operations implements AutoCloseable {
     /** Sends the token over plain http to hosts other than this machine too, where whoever stands between can read it. Not by default. */
     public Builder allowInsecureToken() {
       insecureToken = true;
+      return this;
+    }
+
+    /**
+     * Rejects a server older than 1.10.0 before it receives a change, whose unknown fields it would ignore. This costs one {@code GET /} unless the
+     * previous response showed the version. By default, the client detects such a server from the response to the change.
+     */
+    public Builder checkVersionBeforeChanges() {
+      checksVersionBeforeChanges = true;
       return this;
     }
 
@@ -156,7 +166,8 @@ public class AgwpClient extends Operations implements AutoCloseable {
       boolean staysHere = token != null && !insecureToken && server.getScheme().equals("http");
       Connections connections = ClientOptions.connections(connectTimeout, sslContext, staysHere);
       connections.onResponse(responseListener);
-      return new AgwpClient(new Transport(server, connections, new Bearer(token), json, requestTimeout, triesMax));
+      return new AgwpClient(new Transport(server, connections, new Bearer(token), json, requestTimeout, triesMax,
+          new ServerVersionCheck(checksVersionBeforeChanges)));
     }
   }
 

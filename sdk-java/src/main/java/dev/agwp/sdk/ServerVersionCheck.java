@@ -36,12 +36,38 @@ final class ServerVersionCheck {
   private static final int TOO_MANY_REQUESTS = 429;
   private static final Set<Integer> VERSION_INDEPENDENT_STATUSES = Set.of(401, 403, TOO_MANY_REQUESTS);
 
+  private final boolean probesBeforeChanges;
+  /** Whether the server has shown a supported version since it was last unavailable. It may return as another release. */
+  private volatile boolean isCurrent;
   /** Once true, it stays true for the life of the client. */
   private volatile boolean supported;
   private volatile boolean foundTooOld;
 
   /** Sends {@code GET /} once. The result is empty if no response arrived. */
   interface Probe extends Supplier<Optional<HttpResponse<byte[]>>> {}
+
+  ServerVersionCheck(boolean probesBeforeChanges) {
+    this.probesBeforeChanges = probesBeforeChanges;
+  }
+
+  /** @param response null if none arrived */
+  void observe(@Nullable HttpResponse<byte[]> response) {
+    isCurrent = response != null
+        && (response.headers().firstValue("Agwp-Version").isPresent() || (isCurrent && response.statusCode() < SERVER_ERROR));
+  }
+
+  boolean mustProbeBefore(Call<?> call) {
+    return probesBeforeChanges && !isCurrent && !call.isRead();
+  }
+
+  /** Throws if the response to {@code GET /} came from a server that is too old. */
+  void checkRoot(Call<?> call, HttpResponse<byte[]> root) {
+    if (!isCurrent) {
+      unsupportedVersion(() -> Optional.of(root)).ifPresent(version -> {
+        throw tooOld(call, version, "", null);
+      });
+    }
+  }
 
   /** Throws if the call must not be sent, because a server that was found too old has not been upgraded. */
   void checkBeforeSending(Call<?> call, Probe probe) {
@@ -78,6 +104,7 @@ final class ServerVersionCheck {
       foundTooOld = true;
     } else {
       supported = true;
+      isCurrent = true;
     }
     return version;
   }
@@ -90,7 +117,7 @@ final class ServerVersionCheck {
     }
     String version = body.path("version").asText();
     Matcher numbers = MAJOR_MINOR.matcher(version);
-    if (!numbers.lookingAt()) {
+    if (!numbers.lookingAt() || !"AGWP".equals(body.path("name").asText("AGWP"))) {
       return Optional.empty();
     }
     int major = Integer.parseInt(numbers.group(1));

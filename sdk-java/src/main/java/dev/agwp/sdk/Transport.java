@@ -74,17 +74,19 @@ public final class Transport {
   /** If not null, ignored fields cause this warning instead of an exception. */
   private final ThrottledWarning ignoredFieldsWarning;
 
-  Transport(URI server, Connections connections, Bearer bearer, ObjectMapper reader, Duration requestTimeout, int triesMax) {
-    this(server, connections, null, bearer, reader, requestTimeout, triesMax);
+  Transport(URI server, Connections connections, Bearer bearer, ObjectMapper reader, Duration requestTimeout, int triesMax,
+      ServerVersionCheck versionCheck) {
+    this(server, connections, null, bearer, reader, requestTimeout, triesMax, versionCheck);
   }
 
   /** Creates a transport that opens no connection. Its URL and timeout are never used. */
   Transport(Recorder recorder) {
-    this(URI.create("http://recording.invalid"), null, recorder, new Bearer(null), ExactDecimals.JSON, Duration.ofSeconds(1), 1);
+    this(URI.create("http://recording.invalid"), null, recorder, new Bearer(null), ExactDecimals.JSON, Duration.ofSeconds(1), 1,
+        new ServerVersionCheck(false));
   }
 
   private Transport(URI server, Connections connections, Recorder recorder, Bearer bearer, ObjectMapper reader, Duration requestTimeout,
-      int triesMax) {
+      int triesMax, ServerVersionCheck versionCheck) {
     this.server = server;
     this.connections = connections;
     this.recorder = recorder;
@@ -97,7 +99,7 @@ public final class Transport {
     this.inAll = null;
     // A random ID would make recorded requests differ from the expected ones.
     this.generatesRequestIds = recorder == null;
-    this.versionCheck = new ServerVersionCheck();
+    this.versionCheck = versionCheck;
     this.ignoredFieldsWarning = null;
   }
 
@@ -172,7 +174,12 @@ public final class Transport {
     long firstFailureNanos = 0;
     boolean mayHaveBeenApplied = false;
     for (int tries = 1;; tries++) {
+      boolean isSent = false;
       try {
+        if (versionCheck.mustProbeBefore(call)) {
+          probeBeforeChange(call, timeout(Duration.ZERO, untilNanos));
+        }
+        isSent = true;
         return once(call, timeout(call.waitOfServer(), untilNanos), probe, hasGeneratedIds);
       } catch (JsonProcessingException unwritable) {
         throw new NoAnswerException(Refusal.unavailable("not sent to " + server + ": " + unwritable.getMessage()), unwritable);
@@ -180,7 +187,7 @@ public final class Transport {
         throw new NoAnswerException(Refusal.unavailable("not sent to " + server + ": " + noToken.getCause().getMessage()), noToken);
       } catch (ApiException failed) {
         AgwpException problem = problem(failed);
-        mayHaveBeenApplied |= !call.isRead() && mayHaveArrived(failed);
+        mayHaveBeenApplied |= isSent && !call.isRead() && mayHaveArrived(failed);
         problem.setMayHaveBeenApplied(mayHaveBeenApplied);
         firstFailureNanos = tries == 1 ? System.nanoTime() : firstFailureNanos;
         if (!mayRepeat(call, failed) || !awaitRetry(problem, tries, firstFailureNanos, untilNanos - System.nanoTime())) {
@@ -209,41 +216,67 @@ public final class Transport {
   }
 
   private Optional<HttpResponse<byte[]>> getRoot(Duration timeout) {
-    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base() + "/")).header("Accept", "application/json")
-        .header(IgnoredFields.CONTRACT_HEADER, IgnoredFields.CONTRACT_VERSION).timeout(timeout);
     try {
-      bearer.authorize(request);
-      return Optional.of(connections.send(request.build(), System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout)));
-    } catch (IOException | UncheckedIOException noResponse) {
-      return Optional.empty();
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
+      return Optional.of(sendToRoot(timeout));
+    } catch (ApiException | UncheckedIOException noResponse) {
       return Optional.empty();
     }
   }
 
+  private void probeBeforeChange(Call<?> call, Duration timeout) throws ApiException {
+    HttpResponse<byte[]> root = sendToRoot(timeout);
+    versionCheck.checkRoot(call, root);
+    // An overloaded server has not shown its version. A proxy's page at / is no reason to stop.
+    if ((root.statusCode() == TOO_MANY_REQUESTS || root.statusCode() >= SERVER_ERROR) && problem(rejection(root)).isFromServer()) {
+      throw rejection(root);
+    }
+  }
+
+  private HttpResponse<byte[]> sendToRoot(Duration timeout) throws ApiException {
+    return send(prepare(HttpRequest.newBuilder(URI.create(base() + "/")).header("Accept", "application/json"), timeout), timeout);
+  }
+
+  private HttpRequest prepare(HttpRequest.Builder request, Duration timeout) {
+    bearer.authorize(request);
+    return request.header(IgnoredFields.CONTRACT_HEADER, IgnoredFields.CONTRACT_VERSION).timeout(timeout).build();
+  }
+
+  private HttpResponse<byte[]> send(HttpRequest request, Duration timeout) throws ApiException {
+    try {
+      HttpResponse<byte[]> response = connections.send(request, System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout));
+      versionCheck.observe(response);
+      return response;
+    } catch (IOException noResponse) {
+      versionCheck.observe(null);
+      throw new ApiException(noResponse);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new ApiException(interrupted);
+    }
+  }
+
+  private static ApiException rejection(HttpResponse<byte[]> response) {
+    int status = response.statusCode();
+    return new ApiException(status, "status " + status, response.headers(), new String(response.body(), StandardCharsets.UTF_8));
+  }
+
   private <T> T once(Call<T> call, Duration timeout, ServerVersionCheck.Probe probe, boolean hasGeneratedIds)
       throws ApiException, JsonProcessingException {
-    HttpRequest.Builder request = call.request(base()).header(IgnoredFields.CONTRACT_HEADER, IgnoredFields.CONTRACT_VERSION).timeout(timeout);
-    bearer.authorize(request);
+    HttpRequest request = prepare(call.request(base()), timeout);
     try {
       if (recorder != null) {
-        return call.read(reader, recorder.respond(call, request.build()));
+        return call.read(reader, recorder.respond(call, request));
       }
-      HttpResponse<byte[]> answer = connections.send(request.build(), System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout));
+      HttpResponse<byte[]> answer = send(request, timeout);
       versionCheck.checkResponse(call, answer, probe);
-      int status = answer.statusCode();
-      if (status >= REDIRECT) {
-        throw new ApiException(status, "status " + status, answer.headers(), new String(answer.body(), StandardCharsets.UTF_8));
+      if (answer.statusCode() >= REDIRECT) {
+        throw rejection(answer);
       }
       T result = call.read(reader, answer.body());
       IgnoredFields.in(answer, call.name(), result, hasGeneratedIds).ifPresent(this::throwOrWarn);
       return result;
     } catch (IOException noAnswer) {
       throw new ApiException(noAnswer);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new ApiException(interrupted);
     }
   }
 
