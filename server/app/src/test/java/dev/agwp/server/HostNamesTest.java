@@ -46,7 +46,7 @@ final class HostNamesTest {
   void a_name_that_is_unknown_or_that_java_cannot_take_is_said_to_be() {
     assertThat(Command.run(command("serve", "--db=jdbc:postgresql://typo.test/agwp")).output()).contains("unknown host typo.test");
     assertThat(Command.run(command("queues", "--server=http://typo.test")).output()).contains("unknown host");
-    assertThat(AgwpCommand.here("queues", "--server=https://agwp.test.").err()).contains("must not have a trailing dot");
+    assertThat(AgwpCommand.here("queues", "--server=https://agwp.test.").err()).contains("must not end with a dot");
   }
 
   private ProcessBuilder command(String... args) {

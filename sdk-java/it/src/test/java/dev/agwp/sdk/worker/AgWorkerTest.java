@@ -340,7 +340,7 @@ final class AgWorkerTest {
     Path token = Files.writeString(folder.resolve("token"), "very-secret\n");
     Finished missing = once("--token-file", folder.resolve("none").toString(), "--", "true");
     assertThat(missing.status()).isEqualTo(2);
-    assertThat(missing.output()).contains("is not a readable file");
+    assertThat(missing.output()).contains("does not exist");
     Path empty = Files.writeString(folder.resolve("empty"), "\n");
     assertThat(once("--token-file", empty.toString(), "--", "true").output()).contains("there is no token in");
     Finished readable = Command.run(command("--server", "http://agwp.example", "--queue", queue, "--token-file", token.toString(), "--", "true"));

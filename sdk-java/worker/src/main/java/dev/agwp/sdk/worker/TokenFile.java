@@ -1,44 +1,37 @@
 package dev.agwp.sdk.worker;
 
+import dev.agwp.spec.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 
-/** The token in a file, read each time. While the file is missing or empty, as in the middle of being replaced, the last one goes on. */
+/** A file whose token may be rotated while a command runs. */
 final class TokenFile implements Supplier<String> {
   private final Path file;
   private volatile String last;
 
-  /** @throws IllegalArgumentException when there is no token in the file now */
-  TokenFile(Path file) {
+  /** @throws IOException with a message for the user, if the file has no token */
+  TokenFile(Path file) throws IOException {
     this.file = file;
-    // A pipe is no regular file, and may well bring a token.
-    if (Files.isDirectory(file) || !Files.isReadable(file)) {
-      throw new IllegalArgumentException("--token-file: " + file + " is not a readable file");
-    }
-    last = read();
+    last = TextFiles.read(file).strip();
     if (last.isEmpty()) {
-      throw new IllegalArgumentException("--token-file: there is no token in " + file);
+      throw new IOException("there is no token in " + file);
     }
   }
 
+  /** Rereads the file. Returns the last token while the file is missing or empty, as it can be during a rotation. */
   @Override
   public String get() {
-    // To open a pipe again would wait for another writer.
-    String now = Files.isRegularFile(file) ? read() : "";
-    if (!now.isEmpty()) {
-      last = now;
+    try {
+      // Opening a pipe again would wait for another writer.
+      String token = Files.isRegularFile(file) ? TextFiles.read(file).strip() : "";
+      if (!token.isEmpty()) {
+        last = token;
+      }
+    } catch (IOException beingReplaced) {
+      // The next request reads the file again.
     }
     return last;
-  }
-
-  private String read() {
-    try {
-      // Editors and shells of Windows begin a file with a byte order mark.
-      return Files.readString(file).replace("\uFEFF", "").strip();
-    } catch (IOException unreadable) {
-      return "";
-    }
   }
 }

@@ -10,6 +10,7 @@ import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,7 +43,7 @@ final class TokenOptionsTest {
     Files.writeString(file, first);
     Server server = connectWithFile();
     database.revoke(first);
-    assertThatThrownBy(() -> server.get("/v1/queues")).isInstanceOf(CallFailed.class).hasMessageContaining("valid token");
+    assertThatThrownBy(() -> server.readOnly(server.api()::listQueues)).isInstanceOf(CallFailed.class).hasMessageContaining("valid token");
 
     Files.writeString(file, second + "\n");
 
@@ -61,6 +62,24 @@ final class TokenOptionsTest {
     assertAuthenticated(server);
     Files.delete(file);
     assertAuthenticated(server);
+  }
+
+  @Test
+  void token_file_may_have_a_byte_order_mark_and_crlf() throws IOException {
+    Files.writeString(file, "\uFEFF" + first + "\r\n");
+
+    assertAuthenticated(connectWithFile());
+  }
+
+  @Test
+  void unusable_token_file_is_reported_with_its_name_and_the_cause() throws IOException {
+    assertThatThrownBy(this::connectWithFile).hasMessage("--token-file: " + file + ": does not exist");
+    Files.writeString(file, first, StandardCharsets.UTF_16);
+    assertThatThrownBy(this::connectWithFile).hasMessageStartingWith("--token-file: " + file + ": is not UTF-8 text");
+    Files.writeString(file, "\n");
+    assertThatThrownBy(this::connectWithFile).hasMessage("--token-file: there is no token in " + file);
+    Files.writeString(file, "token: " + first);
+    assertThatThrownBy(this::connectWithFile).hasMessageContaining(file + " does not contain a token").hasMessageNotContaining(first);
   }
 
   @Test
@@ -83,7 +102,7 @@ final class TokenOptionsTest {
   }
 
   private static void assertAuthenticated(Server server) {
-    assertThat(server.get("/v1/queues").has("queues")).isTrue();
+    assertThat(server.api().listQueues().getQueues()).isEmpty();
   }
 
   private Server connectWithFile() {

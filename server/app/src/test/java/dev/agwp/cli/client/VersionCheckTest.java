@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agwp.app.AgwpCommand.Ran;
+import dev.agwp.sdk.AgwpClient;
+import dev.agwp.sdk.AgwpException;
+import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.faults.Gateway;
-import java.net.http.HttpClient;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -47,7 +49,7 @@ final class VersionCheckTest {
 
       assertThat(ran.status()).as(command).isOne();
       assertThat(ran.err()).as(command)
-          .containsOnlyOnce(" needs AGWP server 1.10.0 or later, but " + gateway.uri() + " is " + version + ". Upgrade the server.");
+          .containsOnlyOnce(" needs AGWP server 1.10.0 or later, but the server is " + version + ". Upgrade the server.");
     }
     assertThat(requests).allMatch(request -> request.startsWith("GET "));
   }
@@ -73,7 +75,7 @@ final class VersionCheckTest {
     gateway.answers(call -> !requests.add(methodAndPath(call)), 200, "");
     Server server = client();
 
-    server.get("/v1/queues");
+    server.api().listQueues();
     enqueue(server);
 
     assertThat(requests).containsExactly("GET /v1/queues", "POST /v1/jobs");
@@ -93,7 +95,7 @@ final class VersionCheckTest {
     Server server = client();
     enqueue(server);
     gateway.answers(call -> true, status, "<p>Bad gateway");
-    assertThatThrownBy(() -> server.get("/v1/queues")).isInstanceOf(CallFailed.class);
+    assertThatThrownBy(() -> server.api().listQueues()).isInstanceOf(AgwpException.class);
     imitate(200, OLD_ROOT);
 
     assertThatThrownBy(() -> enqueue(server)).hasMessageEndingWith("is 1.9.0. Upgrade the server.");
@@ -110,12 +112,12 @@ final class VersionCheckTest {
   }
 
   private static void enqueue(Server server) {
-    server.post("/v1/jobs", Server.JSON.createObjectNode().put("queue", "q"));
+    server.api().enqueueJob(new EnqueueJobRequest().queue("q"));
   }
 
   private Server client() {
     CommandSpec command = new CommandLine(CommandSpec.create()).getCommandSpec();
-    return new Server(gateway.uri(), () -> "", HttpClient.newHttpClient(), Server.ANSWER_MAX, command);
+    return new Server(gateway.uri(), AgwpClient.builder(gateway.uri()), AgwpClient.Builder::build, command);
   }
 
   private Ran run(String command) {

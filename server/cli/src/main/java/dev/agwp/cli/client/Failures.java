@@ -6,6 +6,7 @@ import dev.agwp.sdk.IgnoredFieldsException;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.spec.text.DisplayText;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
@@ -30,7 +31,16 @@ final class Failures {
   private Failures(Server server, AgwpException failure) {
     this.server = server;
     this.failure = failure;
-    this.causes = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause).toList();
+    this.causes = causes(failure);
+  }
+
+  private static List<Throwable> causes(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).toList();
+  }
+
+  /** Whether the connection failed, as opposed to a response that is not from an AGWP server. */
+  static boolean isConnectionFailure(AgwpException failure) {
+    return causes(failure).stream().anyMatch(cause -> cause instanceof IOException && !(cause instanceof JsonProcessingException));
   }
 
   static CallFailed explain(Server server, AgwpException failure) {
@@ -54,7 +64,15 @@ final class Failures {
       case "internal" -> "The server's log has the cause.";
       default -> "";
     };
-    return new CallFailed(failure.status(), (detail.replaceFirst("\\.?$", ". ") + nextStep).strip());
+    return new CallFailed(failure.status(), (detail.replaceFirst("\\.?$", ". ") + nextStep).strip(), false, problem());
+  }
+
+  private com.fasterxml.jackson.databind.JsonNode problem() {
+    try {
+      return Json.MAPPER.readTree(failure.getCause() instanceof dev.agwp.sdk.internal.ApiException response ? response.getResponseBody() : "");
+    } catch (JsonProcessingException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
   }
 
   private String noResponse() {
@@ -63,14 +81,17 @@ final class Failures {
       // From the token's source.
       return String.valueOf(root.getMessage());
     }
-    if (causes.size() == 1) {
+    if (failure.getCause() instanceof UncheckedIOException) {
+      return "--token-file no longer contains a token; create one with agwp-server token create.";
+    }
+    if (failure.getCause() == null) {
       return server.base() + " returned the same page again. Check for a cache or proxy that ignores the query string.";
     }
     if (causedBy(InterruptedException.class)) {
       return "interrupted";
     }
-    if (causedBy(JsonProcessingException.class) || !causedBy(IOException.class)) {
-      int status = failure.status() == 0 ? server.latestStatus() : failure.status();
+    if (!isConnectionFailure(failure)) {
+      int status = failure.status() == 0 ? server.latest().statusCode() : failure.status();
       return server.base() + " returned " + status + ", which is not an AGWP response. " + (status >= SERVER_ERROR
           ? "If it came from a proxy, check that the server is running."
           : "Set --server or AGWP_SERVER to the server's URL without a path, and check that no proxy requires a login.");

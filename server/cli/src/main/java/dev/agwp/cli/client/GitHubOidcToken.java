@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -35,7 +37,7 @@ final class GitHubOidcToken {
    * @param requestToken the job's {@code ACTIONS_ID_TOKEN_REQUEST_TOKEN}
    */
   GitHubOidcToken(String requestUrl, String requestToken, String audience, PrintWriter err) {
-    URI uri = URI.create(requestUrl + (requestUrl.contains("?") ? "&" : "?") + "audience=" + Server.encoded(audience));
+    URI uri = URI.create(requestUrl + (requestUrl.contains("?") ? "&" : "?") + "audience=" + URLEncoder.encode(audience, StandardCharsets.UTF_8).replace("+", "%20"));
     this.request = HttpRequest.newBuilder(uri).header("Authorization", "Bearer " + requestToken).build();
     this.err = err;
   }
@@ -69,8 +71,8 @@ final class GitHubOidcToken {
   /** The lifetime is {@code exp - iat}, so that this machine's clock may differ from GitHub's. */
   private void accept(String response) throws IOException {
     try {
-      String jwt = Server.JSON.readTree(response).path("value").asText();
-      JsonNode claims = Server.JSON.readTree(Base64.getUrlDecoder().decode(jwt.substring(jwt.indexOf('.') + 1, jwt.lastIndexOf('.'))));
+      String jwt = Json.MAPPER.readTree(response).path("value").asText();
+      JsonNode claims = Json.MAPPER.readTree(Base64.getUrlDecoder().decode(jwt.substring(jwt.indexOf('.') + 1, jwt.lastIndexOf('.'))));
       lifetime = Duration.ofSeconds(claims.required("exp").asLong() - claims.required("iat").asLong());
       token = jwt;
     } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException malformed) {

@@ -9,7 +9,6 @@ import dev.agwp.sdk.AgwpException;
 import dev.agwp.spec.Contract;
 import java.io.PrintWriter;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -76,6 +75,12 @@ public abstract class RemoteCommand implements Callable<Integer> {
       return run(server);
     } catch (AgwpException failure) {
       throw server.explain(failure);
+    } catch (IllegalArgumentException invalid) {
+      // The SDK rejects these names, because their URL would select another resource.
+      if (command.args().stream().flatMap(each -> each.originalStringValues().stream()).anyMatch(List.of(".", "..")::contains)) {
+        throw wrong(String.valueOf(invalid.getMessage()));
+      }
+      throw invalid;
     }
   }
 
@@ -90,8 +95,7 @@ public abstract class RemoteCommand implements Callable<Integer> {
 
   /** Returns a client for a server that this command has started. */
   protected final Server connect(URI uri, String token) {
-    HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(HttpClient.Builder.NO_PROXY).build();
-    return new Server(uri, () -> token, http, Server.ANSWER_MAX, command).with(AgwpClient.builder(uri).token(token));
+    return new Server(uri, AgwpClient.builder(uri).token(token), AgwpClient.Builder::build, command);
   }
 
   /** Whether {@code agwp-server} gives this command the option {@code --db}. */
@@ -120,9 +124,9 @@ public abstract class RemoteCommand implements Callable<Integer> {
     Runtime.getRuntime().addShutdownHook(new Thread(() -> {
       try {
         if (own != null) {
-          connectToOwn().post("/v1/job-changes/" + jobChangeId + "/stop", null);
+          connectToOwn().api().stopJobChange(jobChangeId);
         }
-      } catch (CallFailed failed) {
+      } catch (AgwpException failed) {
         err().println("The next server to run will continue the operation; to stop "
             + "it: " + command.root().name() + " jobs stop " + jobChangeId + " --db URL");
       }

@@ -41,7 +41,7 @@ public final class Retries {
   public AgwpClient api(Server server) {
     return server.api().withIdempotentEnqueue().withRetryPolicy((failure, tries, elapsed) -> {
       if (!server.explain(failure).mayPass() || !server.hasAnswered()) {
-        return server.retryDelay(failure, tries, elapsed);
+        return server.retryDelay(failure, tries);
       }
       if (tries == 1) {
         command.commandLine().getErr().println(server.base() + " is unavailable; retrying for " + DisplayText.length(limit) + "."

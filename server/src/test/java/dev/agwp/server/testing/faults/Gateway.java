@@ -73,6 +73,9 @@ public final class Gateway implements AutoCloseable {
       if (!isKept || own.status() != BREAKS) {
         byte[] told = isKept ? own.body().getBytes(StandardCharsets.UTF_8) : answer.body();
         answer.headers().firstValue("Content-Type").ifPresent(type -> call.getResponseHeaders().set("Content-Type", type));
+        if (!isKept) {
+          answer.headers().firstValue("X-Request-Id").ifPresent(id -> call.getResponseHeaders().set("X-Request-Id", id));
+        }
         if (!isKept && !hidesVersion) {
           answer.headers().firstValue("Agwp-Version").ifPresent(version -> call.getResponseHeaders().set("Agwp-Version", version));
         }
