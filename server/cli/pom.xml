@@ -51,6 +51,8 @@
                   <manifestEntries>
                     <Multi-Release>true</Multi-Release>
                     <Implementation-Version>${product.version}</Implementation-Version>
+                    <!-- A local gate loads sqlite-jdbc from agwp-server.jar. -->
+                    <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                   </manifestEntries>
                 </transformer>
               </transformers>

@@ -101,6 +101,7 @@ public final class AgwpServer implements AutoCloseable {
   private final HealthResource health;
   private final HttpListener http;
   private final JobChanges jobChanges;
+  private final Sequencer sequencer;
   private final URI uri;
 
   private AgwpServer(ServerOptions options, Contract contract, Archive archive, Database database, Telemetry telemetry, OneCaller only)
@@ -123,7 +124,7 @@ public final class AgwpServer implements AutoCloseable {
     JobWrites writes = new JobWrites(new LogWakeups(logWaiters, new SequenceRetries(new ValidatedChanges())), limitedQueues, bookmarks, signals,
         new JobMeters(metrics, activity), jobWaiters::wake);
     DueJobs dueJobs = new DueJobs(database, writes, signals, expiredLeases);
-    Sequencer sequencer = new Sequencer(database, counter(metrics, "agwp.audit.events.sealed", "Audit log events that this server sealed"),
+    sequencer = new Sequencer(database, counter(metrics, "agwp.audit.events.sealed", "Audit log events that this server sealed"),
         eventWaiters::wake, options.compress());
     ReadAudit readAudit = new ReadAudit(database, options.audit().key());
     EndedJobs endedJobs = new EndedJobs(database, options.retention(), archive,
@@ -339,6 +340,11 @@ public final class AgwpServer implements AutoCloseable {
 
   public void carryOut(String jobChangeId) {
     jobChanges.startOnly(jobChangeId);
+  }
+
+  /** Sets how often events are sealed, and so how soon clients see them. */
+  public void sealEvery(long intervalMs) {
+    sequencer.sealEvery(intervalMs);
   }
 
   /** Makes the readiness probe fail. Calls are still served. */

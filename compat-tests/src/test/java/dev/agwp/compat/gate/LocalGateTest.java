@@ -149,6 +149,37 @@ final class LocalGateTest {
   }
 
   @Test
+  void the_next_gate_does_not_wait_for_the_claims_of_a_killed_gate() throws IOException, InterruptedException {
+    site.commit("checks: {slow: {max_attempts: 1, run: 'test -e ~/started || { touch ~/started; sleep 300; }'}}");
+    Process gate = site.start("gate", "agwp gate --local");
+    await().atMost(GateSite.PATIENCE).until(() -> Files.exists(site.directory.resolve("home/started")));
+    gate.destroyForcibly().waitFor();
+
+    site.expect(0, "agwp gate --local --timeout 50s");
+  }
+
+  @Test
+  void a_gate_runs_in_one_process_and_logs_to_files() throws IOException {
+    site.commit("checks: {unit: {run: echo printed; echo $PPID > ~/parent}}");
+
+    String gate = site.shell("agwp gate --local --worker-option=--print-output 2>&1 & wait $! && test $! = $(cat ~/parent)");
+
+    assertThat(gate).doesNotContain("printed", "claimed", "INFO", "WARN");
+    assertThat(site.repository.resolve(".git/agwp/worker.log")).content().contains("claimed", "\nprinted\n");
+    assertThat(site.repository.resolve(".git/agwp/server.log")).isNotEmptyFile();
+  }
+
+  @Test
+  void the_jar_of_agwp_needs_only_the_jar_of_the_server_beside_it() throws IOException {
+    site.commit("checks: {unit: {run: exit 0}}");
+    String lib = "\"$(dirname \"$(command -v agwp)\")\"/../lib";
+    String gate = Command.ofJdk("java") + " -XX:TieredStopAtLevel=1 -jar ../agwp.jar gate --local";
+
+    assertThat(site.expect(2, "cp " + lib + "/agwp.jar ..; " + gate)).contains("agwp-server.jar is missing; install the whole release archive");
+    assertThat(site.expect(0, "ln -s " + lib + "/agwp-server.jar ..; " + gate)).contains("Gate passed").doesNotContain("SLF4J");
+  }
+
+  @Test
   void bad_input_and_a_worker_that_cannot_start_are_explained() throws IOException {
     site.commit("checks: {unit: {queue: ci}}");
     assertThat(site.expect(2, "agwp gate --local")).contains("checks.yaml:1: check unit has no run");

@@ -12,7 +12,6 @@ import dev.agwp.app.direct.DatabaseDoctor;
 import dev.agwp.app.direct.DirectOption;
 import dev.agwp.app.relay.RelayCommand;
 import dev.agwp.app.serve.ServeCommand;
-import dev.agwp.app.serve.ServeLocalCommand;
 import dev.agwp.app.serve.TrainCommand;
 import dev.agwp.cli.Agwp;
 import dev.agwp.cli.CompletionCommand;
@@ -41,12 +40,16 @@ public final class Main implements Runnable {
   private static final List<Class<?>> COMMANDS = List.of(ServeCommand.class, TokenCommand.class, KeyCommand.class, AttestationCommand.class,
       AuditCommand.class, RestoredCommand.class, ArchiveCommand.class, IndexCommand.class, JobsCommand.class, QueuesCommand.class,
       SchedulesCommand.class, WebhooksCommand.class, LeasesCommand.class, WorkersCommand.class, DatabaseDoctor.class, TrainCommand.class,
-      RelayCommand.class, CompletionCommand.class, ServeLocalCommand.class);
+      RelayCommand.class, CompletionCommand.class);
 
   @Spec
   private CommandSpec command;
 
   public static void main(String[] args) {
+    // The launcher of agwp runs a local gate from this jar, which contains the server.
+    if (args.length > 0 && args[0].equals("gate")) {
+      Agwp.main(args);
+    }
     // In seconds. Java's 30 would be as long an outage when the name of the database moves to its standby.
     System.getProperties().putIfAbsent("sun.net.inetaddr.ttl", "5");
     RsaKeys.enforceForPeers();

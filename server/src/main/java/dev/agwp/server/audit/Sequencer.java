@@ -49,6 +49,10 @@ public final class Sequencer implements AutoCloseable {
     repeated.start();
   }
 
+  public void sealEvery(long intervalMs) {
+    repeated.repeatEvery(intervalMs);
+  }
+
   /** Seals what is there; not what another server is sealing. */
   void sealAll() {
     int events;

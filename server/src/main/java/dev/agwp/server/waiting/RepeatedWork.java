@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 public final class RepeatedWork implements AutoCloseable {
   private static final long STOP_WITHIN_MS = 10_000;
 
-  private final long everyMs;
+  private volatile long everyMs;
   private final Work work;
   private final CountDownLatch stopping = new CountDownLatch(1);
   private final Semaphore wakeups = new Semaphore(0);
@@ -30,6 +30,12 @@ public final class RepeatedWork implements AutoCloseable {
 
   public void start() {
     thread.start();
+  }
+
+  /** Runs the work now, and then at this interval. */
+  public void repeatEvery(long intervalMs) {
+    everyMs = intervalMs;
+    wake();
   }
 
   /** Runs the work now, or once more if it is running. */

@@ -80,7 +80,7 @@ final class AgWorker implements Callable<Integer> {
   private ServerOptions server;
 
   @Option(names = "--queue", required = true, paramLabel = "NAME", description = "Queue to claim from. Repeatable, up to 32 queues.")
-  private List<String> queues;
+  List<String> queues;
 
   @Option(names = "--label", paramLabel = "LABEL",
       description = "Worker label, which must be unique among concurrent workers. Default: host name and process ID.")
@@ -125,13 +125,13 @@ final class AgWorker implements Callable<Integer> {
   private Duration killGrace;
 
   @Mixin
-  private OutputOptions output;
+  OutputOptions output;
 
   @Option(names = "--once", description = "Wait for one job, run it and exit.")
   private boolean once;
 
   @Option(names = "--json", description = "Report progress as one JSON object per line instead of text.")
-  private boolean json;
+  boolean json;
 
   @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "The program to run and its arguments, after --.")
   private List<String> commandLine = new ArrayList<>();
@@ -243,28 +243,31 @@ final class AgWorker implements Callable<Integer> {
 
   private Worker worker(AgwpClient client, ProgressLines progress) throws InterruptedException {
     try {
-      output.validate();
-      exitStatuses.validate();
-      Worker.Builder worker = Worker.builder(client, label(), queues)
-          .leaseSeconds(leaseSeconds)
-          .concurrency(concurrency)
-          .grace(drain)
-          .cleanupTimeout(killGrace.plus(RELEASE_WITHIN))
-          // A stack trace would bypass --no-log and the masking of secrets.
-          .logStackTraces(false)
-          .listener(progress);
-      if (requireFencing) {
-        worker.requireFencing();
-      }
-      return worker.handler(handler(client, progress));
+      return builder(client, progress).handler(handler(client, progress));
     } catch (IllegalArgumentException wrong) {
       throw new ParameterException(command.commandLine(), wrong.getMessage(), wrong);
     }
   }
 
+  Worker.Builder builder(AgwpClient client, ProgressLines progress) {
+    output.validate();
+    exitStatuses.validate();
+    Worker.Builder worker = Worker.builder(client, label(), queues)
+        .leaseSeconds(leaseSeconds)
+        .concurrency(concurrency)
+        .grace(drain)
+        .cleanupTimeout(killGrace.plus(RELEASE_WITHIN))
+        // A stack trace would bypass --no-log and the masking of secrets.
+        .logStackTraces(false)
+        .listener(progress);
+    return requireFencing ? worker.requireFencing() : worker;
+  }
+
   private JobHandler handler(AgwpClient client, ProgressLines progress) throws InterruptedException {
     if (checks.isEnabled()) {
-      return runCheckHandler(client, progress);
+      CheckRunner runner = checkRunner(progress);
+      toolchainReporter = Optional.of(toolchainReporter(runner, client, progress));
+      return checkHandler(runner, client, server::tokens, new AnonymousAccessWarning(server, progress::warning));
     }
     if (commandLine.isEmpty()) {
       throw new IllegalArgumentException("Missing required parameter: 'COMMAND'. For the run checks of agwp gate, specify --run-checks instead.");
@@ -277,7 +280,7 @@ final class AgWorker implements Callable<Integer> {
     return new CheckoutHandler(checkout, commandHandler(secrets, progress), progress);
   }
 
-  private JobHandler runCheckHandler(AgwpClient client, ProgressLines progress) throws InterruptedException {
+  CheckRunner checkRunner(ProgressLines progress) throws InterruptedException {
     if (repository == null) {
       throw new IllegalArgumentException("--run-checks requires --checkout REPOSITORY");
     }
@@ -285,13 +288,17 @@ final class AgWorker implements Callable<Integer> {
       throw new IllegalArgumentException(
           "--run-checks accepts no COMMAND, --retry-exit-codes or --failed-exit-codes: each check has its own script and retries");
     }
-    SigningKey key = key();
     List<Path> credentials = Stream.concat(Stream.ofNullable(keyFile), server.tokenFile().stream()).toList();
-    CheckRunner runner = checks.runner(new GitCheckout(GitRepository.of(repository), killGrace), killGrace, credentials, progress::warning);
+    return checks.runner(new GitCheckout(GitRepository.of(repository), killGrace), killGrace, credentials, progress::warning);
+  }
+
+  ToolchainReporter toolchainReporter(CheckRunner runner, AgwpClient client, ProgressLines progress) {
     // Without a sandbox, the report matches no result, and so ends the reuse of an earlier worker's results.
-    toolchainReporter = Optional.of(new ToolchainReporter(client, queues, label(), () -> runner.toolchain().orElse("none"), progress::warning));
-    return new RunCheckHandler(runner, job -> new ServerArtifacts(client, job, label()), output, server::tokens, key,
-        new AnonymousAccessWarning(server, progress::warning));
+    return new ToolchainReporter(client, queues, label(), () -> runner.toolchain().orElse("none"), progress::warning);
+  }
+
+  JobHandler checkHandler(CheckRunner runner, AgwpClient client, Supplier<List<String>> tokens, Runnable beforeNetworkAccess) {
+    return new RunCheckHandler(runner, job -> new ServerArtifacts(client, job, label()), output, tokens, key(), beforeNetworkAccess);
   }
 
   private CommandHandler commandHandler(Supplier<List<String>> secrets, ProgressLines progress) {
@@ -308,7 +315,7 @@ final class AgWorker implements Callable<Integer> {
     }
   }
 
-  private String label() {
+  String label() {
     if (label == null) {
       label = labelOfThisProcess();
     }

@@ -17,8 +17,6 @@ import picocli.CommandLine.Option;
 
 /** Where the output of a command goes, and which secrets are masked in it. */
 final class OutputOptions {
-  /** Not {@code System.err}: a full pipe would then block the threads that log, including those that send heartbeats. */
-  private static final PrintStream STANDARD_ERROR = new PrintStream(new FileOutputStream(FileDescriptor.err));
   private static final List<String> ENVIRONMENT_SECRETS = Secrets.inVariables(System.getenv());
 
   @Option(names = "--no-log",
@@ -32,6 +30,14 @@ final class OutputOptions {
       description = "Also mask the values of these environment variables, at any length. Repeatable. The worker's token is always masked. So are "
           + "passwords in URLs and variables with names such as *_TOKEN, *_KEY or *_PASSWORD, if they have at least 8 characters.")
   private List<String> redacted = new ArrayList<>();
+
+  /** Not {@code System.err}: a full pipe would then block the threads that log, including those that send heartbeats. */
+  private PrintStream printed = new PrintStream(new FileOutputStream(FileDescriptor.err));
+
+  /** Sends the output of {@code --print-output} to this stream instead of standard error. */
+  void printTo(PrintStream destination) {
+    printed = destination;
+  }
 
   /** Throws {@link IllegalArgumentException} if a variable cannot be masked, because a misspelled name would otherwise leak its secret. */
   void validate() {
@@ -67,7 +73,7 @@ final class OutputOptions {
       sinks.add(job.log());
     }
     if (printOutput) {
-      sinks.add(STANDARD_ERROR);
+      sinks.add(printed);
     }
     return new RedactingStream(maskedValues(jobVariables, tokens)::get, sinks);
   }

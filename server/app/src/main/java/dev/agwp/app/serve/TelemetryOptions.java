@@ -131,7 +131,7 @@ final class TelemetryOptions {
     return buffer;
   }
 
-  private static OutputStreamAppender<ILoggingEvent> standardError() {
+  static OutputStreamAppender<ILoggingEvent> standardError() {
     LoggerContext log = (LoggerContext) LoggerFactory.getILoggerFactory();
     return (OutputStreamAppender<ILoggingEvent>) log.getLogger(Logger.ROOT_LOGGER_NAME).getAppender("stderr");
   }

@@ -1,29 +1,28 @@
 package dev.agwp.app.serve;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.server.AgwpServer;
-import dev.agwp.server.AuditOptions;
-import dev.agwp.server.ServerOptions;
-import dev.agwp.server.access.AccessOptions;
-import dev.agwp.server.http.CallLimits;
-import dev.agwp.server.http.grizzly.AllowedOrigins;
-import dev.agwp.server.http.grizzly.Limits;
-import dev.agwp.server.http.message.Json;
-import dev.agwp.server.retention.Retention;
-import dev.agwp.server.storage.CannotOpenDatabase;
-import dev.agwp.server.webhook.Destinations;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.agwp.checks.git.Git;
+import dev.agwp.cli.Agwp;
+import dev.agwp.cli.gate.local.LocalServer;
+import dev.agwp.cli.gate.local.LocalServices;
+import dev.agwp.sdk.AgwpClient;
+import dev.agwp.sdk.model.Attestation;
+import dev.agwp.sdk.model.ClaimJobRequest;
+import dev.agwp.sdk.model.CompleteJobRequest;
+import dev.agwp.sdk.model.EnqueueJobRequest;
+import dev.agwp.sdk.model.HeartbeatJobRequest;
+import dev.agwp.sdk.model.JobOutcome;
+import dev.agwp.sdk.worker.process.TemporaryDirectory;
+import dev.agwp.spec.text.InvalidInputException;
 import java.io.IOException;
-import java.net.Proxy;
-import java.net.URI;
-import java.net.URLConnection;
-import java.nio.charset.StandardCharsets;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -43,6 +42,7 @@ import picocli.CommandLine.Spec;
         "",
         "On JDK 25 and later, -XX:AOTCacheOutput=agwp.jsa records more.",
         "Exit status: 0 success, 1 failure, 2 usage error."})
+@SuppressWarnings("NullAway.Init") // picocli sets the fields.
 public final class TrainCommand implements Callable<Integer> {
   private static final int JOBS = 20;
   private static final String STATEMENT = """
@@ -53,57 +53,51 @@ public final class TrainCommand implements Callable<Integer> {
   private CommandSpec command;
 
   @Override
-  public Integer call() {
-    ServeCommand.useOneLog();
-    // It warns of each stop.
-    ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger("org.glassfish.grizzly")).setLevel(ch.qos.logback.classic.Level.ERROR);
-    try {
-      Path folder = Files.createTempDirectory("agwp-train");
-      try (AgwpServer server = AgwpServer.start(options(folder))) {
+  public Integer call() throws InterruptedException {
+    PrintWriter err = command.commandLine().getErr();
+    try (TemporaryDirectory repository = new TemporaryDirectory("agwp-train", err::println)) {
+      Path state = Files.createDirectory(repository.path().resolve("agwp"));
+      try (LocalServices services = new LocalServices(state); AgwpClient client = services.client()) {
         for (int i = 0; i < JOBS; i++) {
-          doAJob(server.uri());
+          runJob(client);
         }
-      } finally {
-        delete(folder);
+        try {
+          runGate(services, repository.path(), state);
+        } catch (InvalidInputException | IllegalArgumentException failed) {
+          err.println("Skipped the local gate, which needs git and bash: " + failed.getMessage());
+        }
       }
       command.commandLine().getOut().println("Trained with " + JOBS + " jobs");
       return CommandLine.ExitCode.OK;
-    } catch (CannotOpenDatabase | IOException failed) {
-      command.commandLine().getErr().println("Could not train (requires a free port on 127.0.0.1 and a writable java.io.tmpdir): " + failed);
+    } catch (IOException failed) {
+      err.println("Could not train (requires a free port on 127.0.0.1 and a writable temporary directory): " + failed);
       return CommandLine.ExitCode.SOFTWARE;
     }
   }
 
-  private static ServerOptions options(Path folder) {
-    return new ServerOptions("127.0.0.1", 0, "jdbc:sqlite:" + folder.resolve("agwp.db"), false, AccessOptions.DEFAULTS,
-        Limits.of(Limits.CONNECTIONS_MAX_DEFAULT, Limits.CONNECTIONS_MAX_DEFAULT), CallLimits.DEFAULT, null, AuditOptions.NONE, Retention.FOR_EVER,
-        Destinations.NONE, false, null, AllowedOrigins.NONE);
+  private static void runJob(AgwpClient client) {
+    String id = client.enqueueJob(new EnqueueJobRequest().queue("training").payload(Map.of("path", "README.md"))).getJobId();
+    client.claimJob(new ClaimJobRequest().worker("trainer").queues(List.of("training")));
+    client.heartbeatJob(id, new HeartbeatJobRequest().worker("trainer").fencingToken(1L));
+    client.completeJob(id, new CompleteJobRequest().worker("trainer").fencingToken(1L).outcome(JobOutcome.PASSED)
+        .attestation(new Attestation().mediaType("application/vnd.in-toto+json").body(STATEMENT.getBytes(UTF_8))));
   }
 
-  private static void doAJob(URI server) throws IOException {
-    post(server, "/v1/jobs", Map.of("queue", "training", "payload", Map.of("path", "README.md")));
-    JsonNode claimed = post(server, "/v1/jobs/claim", Map.of("worker", "trainer", "queues", List.of("training")));
-    String job = "/v1/jobs/" + claimed.at("/jobs/0/job_id").asText();
-    post(server, job + "/heartbeat", Map.of("worker", "trainer", "fencing_token", 1));
-    post(server, job + "/complete", Map.of("worker", "trainer", "fencing_token", 1, "outcome", "passed",
-        "attestation", Map.of("media_type", "application/vnd.in-toto+json", "body", STATEMENT.getBytes(StandardCharsets.UTF_8))));
-  }
-
-  /** By the smallest client there is, since its classes are recorded too. */
-  private static JsonNode post(URI server, String path, Map<String, Object> request) throws IOException {
-    URLConnection call = server.resolve(path).toURL().openConnection(Proxy.NO_PROXY);
-    call.setDoOutput(true);
-    call.setRequestProperty("Content-Type", "application/json");
-    Json.MAPPER.writeValue(call.getOutputStream(), request);
-    return Json.MAPPER.readTree(call.getInputStream());
-  }
-
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.toList()) {
-        Files.delete(file);
-      }
+  /** Uses {@code --server}, because {@code --local} would gate the repository of the working directory. */
+  private static void runGate(LocalServices services, Path repository, Path state) throws IOException, InterruptedException {
+    git(repository, "", "init", "--bare");
+    git(repository, "commit refs/heads/main\ncommitter Training <training@example.com> 0 +0000\ndata 0\n", "fast-import");
+    String commit = git(repository, "", "rev-parse", "main");
+    Path checks = Files.writeString(state.resolve("checks.yaml"), "checks: {lint: {run: exit 0}, unit: {run: echo passed}}");
+    services.startWorker(List.of("--queue=checks", "--sandbox=none", "--inherit-env"));
+    StringWriter output = new StringWriter();
+    if (new CommandLine(Agwp.class).setOut(new PrintWriter(output)).setErr(new PrintWriter(output)).execute("gate", "--server=" + services.uri(),
+        "--token-file=" + state.resolve(LocalServer.TOKEN), "--commit=" + commit, "--timeout=2m", checks.toString()) != 0) {
+      throw new InvalidInputException(output.toString().strip());
     }
-    Files.delete(folder);
+  }
+
+  private static String git(Path repository, String input, String... arguments) {
+    return Git.run(Map.of("GIT_DIR", repository.toString()), input.getBytes(UTF_8), arguments).orThrow("create a repository");
   }
 }

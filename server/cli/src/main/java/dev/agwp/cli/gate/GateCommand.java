@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.agwp.checks.decision.GateEvaluation;
 import dev.agwp.checks.file.Check;
-import dev.agwp.checks.file.ChecksFile;
 import dev.agwp.checks.file.ChecksSource;
 import dev.agwp.checks.file.RequiredChecks;
 import dev.agwp.checks.git.CommitContext;
@@ -18,6 +17,7 @@ import dev.agwp.cli.client.RemoteCommand;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.gate.local.LocalBackend;
 import dev.agwp.cli.gate.local.LocalOptions;
+import dev.agwp.cli.gate.local.ServerJar;
 import dev.agwp.cli.gate.report.CommitResult;
 import dev.agwp.cli.gate.report.GateDisplay;
 import dev.agwp.cli.gate.report.GateResult;
@@ -111,6 +111,9 @@ public final class GateCommand extends RemoteCommand {
       throw wrong("--base cannot be combined with --local, which runs only the commit's own checks");
     }
     supersede.validate(command().commandLine());
+    if (local.isEnabled() && !ServerJar.provideServer(command().root().commandLine())) {
+      return NO_DECISION;
+    }
     return local.isEnabled() ? gate(Optional.empty()) : super.run();
   }
 
@@ -123,7 +126,8 @@ public final class GateCommand extends RemoteCommand {
   private int gate(Optional<Server> server) {
     StopRequest stop = new StopRequest(timeout, NO_DECISION);
     int status = NO_DECISION;
-    try {
+    // A local server starts while the commit and its checks are read.
+    try (GateBackend backend = server.isPresent() ? server::get : new LocalBackend(local)) {
       GitCommit commit = local.isDirty() ? WorkTree.snapshot() : GitCommit.resolve(revision);
       RequiredChecks required =
           server.isEmpty() ? RequiredChecks.of(ChecksSource.readLocal(checksFile, commit)) : RequiredChecks.read(checksFile, base, commit);
@@ -135,9 +139,10 @@ public final class GateCommand extends RemoteCommand {
       CommitContext context = CommitContext.of(commit, revision);
       Function<RequiredChecks.Gate, GateRequest> requests = gate -> new GateRequest(gate, commit, context, savesStatements(),
           rerunFailed || local.isEnabled(), reuse.maxAge(), junitFile.isPresent(), supersede);
-      try (GateBackend backend = server.isPresent() ? server::get : startLocally(required.gates().get(0).source().file(), display)) {
-        status = plan ? printPlan(GatePlan.of(backend, required, requests), commit) : decide(backend, required, requests, display, stop);
+      if (backend instanceof LocalBackend localBackend) {
+        localBackend.start(required.gates().get(0).source().file(), plan, this::connect, display::message);
       }
+      status = plan ? printPlan(GatePlan.of(backend, required, requests), commit) : decide(backend, required, requests, display, stop);
     } catch (InvalidInputException | CallFailed failed) {
       err().println(stop.reason().orElse(failed.getMessage()));
     } finally {
@@ -163,18 +168,6 @@ public final class GateCommand extends RemoteCommand {
       display.message("Warning: uncommitted changes inside submodules are not checked.");
     }
     return display;
-  }
-
-  private GateBackend startLocally(ChecksFile file, GateDisplay display) {
-    List<String> workerArguments = local.workerArguments(file);
-    LocalBackend backend = new LocalBackend(local);
-    try {
-      backend.start(plan ? Optional.empty() : Optional.of(workerArguments), this::connect, display::message);
-      return backend;
-    } catch (IOException | InterruptedException | CallFailed failed) {
-      backend.close();
-      throw new CallFailed(0, "Cannot start the local server and worker: " + failed.getMessage());
-    }
   }
 
   private int printPlan(GatePlan steps, GitCommit commit) {

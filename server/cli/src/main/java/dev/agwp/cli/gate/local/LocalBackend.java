@@ -1,6 +1,8 @@
 package dev.agwp.cli.gate.local;
 
+import dev.agwp.checks.file.ChecksFile;
 import dev.agwp.checks.git.Git;
+import dev.agwp.cli.client.CallFailed;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.gate.GateBackend;
 import dev.agwp.spec.text.InvalidInputException;
@@ -11,67 +13,67 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 
-/** The server and worker of {@code agwp gate --local}. Their database, token, key and logs are in {@code .git/agwp}. */
+/** The server and worker of {@code agwp gate --local}, with their state in {@code .git/agwp}. */
 public final class LocalBackend implements GateBackend {
-  /** After a gate was killed, the next one waits this long for its claims. */
-  private static final int LEASE_SECONDS = 30;
-  /** The line that ag-worker prints before its first claim, as text or with --json. */
-  private static final Pattern WORKER_READY = Pattern.compile(" waits for jobs of |\"event\":\"ready\"");
+  static final String CANNOT_START = "Cannot start the local server and worker: ";
 
   private final Path state;
   private final LocalOptions options;
-  private final Deque<ChildProgram> programs = new ArrayDeque<>();
-  private Optional<FileChannel> lock = Optional.empty();
+  /** Two workers with different environments would claim each other's checks. */
+  private final FileChannel lock;
+  private Optional<LocalServices> services = Optional.empty();
   private Optional<Server> server = Optional.empty();
 
-  /** @throws InvalidInputException outside a git repository */
+  /**
+   * Starts the server in the background, unless another local gate is running.
+   *
+   * @throws InvalidInputException outside a git repository, or if the state directory cannot be written
+   */
   public LocalBackend(LocalOptions options) {
     this.options = options;
     state = Path.of(Git.run("rev-parse", "--git-common-dir").orThrow("run --local outside a git repository")).toAbsolutePath().normalize()
         .resolve("agwp");
+    try {
+      Files.createDirectories(state);
+      if (state.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+        Files.setPosixFilePermissions(state, PosixFilePermissions.fromString("rwx------"));
+      }
+      lock = FileChannel.open(state.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+      if (lock.tryLock() != null) {
+        services = Optional.of(new LocalServices(state));
+      }
+    } catch (IOException failed) {
+      throw new InvalidInputException(CANNOT_START + failed.getMessage());
+    }
   }
 
   /**
-   * Starts both programs. {@link #close} stops those that were started, also if this method fails.
+   * Waits for the server, and starts the worker.
    *
-   * @param workerArguments empty to start no worker
+   * @param plan whether the gate runs no checks, and so needs no worker
    * @param connect returns a client for a URL and a token
+   * @throws InvalidInputException if either cannot start
    */
-  public void start(Optional<List<String>> workerArguments, BiFunction<URI, String, Server> connect, Consumer<String> messages)
-      throws IOException, InterruptedException {
-    Files.createDirectories(state);
-    if (state.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      Files.setPosixFilePermissions(state, PosixFilePermissions.fromString("rwx------"));
-    }
-    // Two workers with different environments would claim each other's checks.
-    lock = Optional.of(FileChannel.open(state.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
-    if (lock.get().tryLock() == null) {
-      messages.accept("Waiting for another local gate in this repository.");
-      lock.get().lock();
-    }
-    programs.push(ChildProgram.start("agwp-server", List.of(LocalState.COMMAND, state.toString()), state.resolve("server.log"), true));
-    URI uri = URI.create(programs.element().firstLine());
-    List<String> arguments = new ArrayList<>(List.of("--server=" + uri, "--token-file=" + state.resolve(LocalState.TOKEN),
-        "--key=" + state.resolve(LocalState.KEY), "--checkout=" + state.getParent(), "--label=local", "--lease=" + LEASE_SECONDS, "--run-checks"));
-    if (workerArguments.isPresent()) {
-      arguments.addAll(workerArguments.get());
-      programs.push(ChildProgram.start("ag-worker", arguments, state.resolve("worker.log"), false));
-      if (!isUnsandboxed()) {
-        // Until the worker is ready, the server knows only the toolchain of the previous gate.
-        programs.element().awaitLog(WORKER_READY);
+  public void start(ChecksFile file, boolean plan, BiFunction<URI, String, Server> connect, Consumer<String> messages) {
+    List<String> workerArguments = options.workerArguments(file);
+    try {
+      if (services.isEmpty()) {
+        messages.accept("Waiting for another local gate in this repository.");
+        lock.lock();
+        services = Optional.of(new LocalServices(state));
       }
+      if (!plan) {
+        services.get().startWorker(workerArguments);
+      }
+      server = Optional.of(connect.apply(services.get().uri(), services.get().token()));
+    } catch (IOException | InterruptedException | IllegalArgumentException failed) {
+      throw new InvalidInputException(CANNOT_START + failed.getMessage());
     }
-    server = Optional.of(connect.apply(uri, Files.readString(state.resolve(LocalState.TOKEN)).strip()));
   }
 
   @Override
@@ -87,7 +89,7 @@ public final class LocalBackend implements GateBackend {
   @Override
   public List<String> dashboardInstructions(String url) {
     return List.of("For the dashboard, run: agwp-server serve " + databaseOption(),
-        "Then open " + url + " and sign in with the token in " + relative(LocalState.TOKEN) + ".");
+        "Then open " + url + " and sign in with the token in " + relative(LocalServer.TOKEN) + ".");
   }
 
   @Override
@@ -106,7 +108,7 @@ public final class LocalBackend implements GateBackend {
   }
 
   private String databaseOption() {
-    String url = "jdbc:sqlite:" + relative(LocalState.DATABASE);
+    String url = "jdbc:sqlite:" + relative(LocalServer.DATABASE);
     return "--db " + (url.matches("[\\w:./-]+") ? url : "'" + url.replace("'", "'\\''") + "'");
   }
 
@@ -115,23 +117,16 @@ public final class LocalBackend implements GateBackend {
   }
 
   @Override
-  public Duration pollInterval() {
-    return Duration.ofMillis(100);
-  }
-
-  @Override
   public void requireAlive() {
-    programs.forEach(ChildProgram::requireAlive);
+    if (services.orElseThrow().hasWorkerStopped()) {
+      throw new CallFailed(0, "The local worker stopped; see " + relative(LocalServices.WORKER_LOG) + ".");
+    }
   }
 
-  /** Stops the worker first, because it needs the server to release its claims. */
   @Override
   public void close() {
-    programs.forEach(ChildProgram::close);
-    try {
-      if (lock.isPresent()) {
-        lock.get().close();
-      }
+    try (lock) {
+      services.ifPresent(LocalServices::close);
     } catch (IOException ignored) {
       // The lock ends with this process.
     }

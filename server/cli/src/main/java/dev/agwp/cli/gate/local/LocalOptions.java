@@ -86,7 +86,7 @@ public final class LocalOptions {
    *
    * @throws InvalidInputException if a check cannot run locally
    */
-  public List<String> workerArguments(ChecksFile file) {
+  List<String> workerArguments(ChecksFile file) {
     int slots = concurrency.orElse(Math.max(MIN_DEFAULT_CONCURRENCY, Runtime.getRuntime().availableProcessors()));
     Set<String> arguments = new LinkedHashSet<>(List.of("--sandbox=" + sandbox, "--concurrency=" + slots));
     if (isUnsandboxed()) {
