@@ -112,7 +112,7 @@ final class JobsArtifacts extends RemoteCommand {
       return;
     }
     Table table = new Table("NAME", "BYTES", "KIND", "DIGEST").hide("DIGEST").hide("KIND");
-    artifacts.forEach(each -> table.row(each.getName(), each.getSize().toString(), each.getKind(), each.getDigest()));
+    artifacts.forEach(each -> table.row(each.getName(), each.getSize(), each.getKind(), each.getDigest()));
     out().println(table.text(command().commandLine().getColorScheme().ansi()));
     if (artifacts.isEmpty()) {
       err().println("Job " + id + " has no artifacts.");

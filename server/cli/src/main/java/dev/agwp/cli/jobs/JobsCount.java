@@ -64,7 +64,7 @@ final class JobsCount extends Listing<JobGroup> {
   @Override
   protected Table table(List<JobGroup> groups, Server server) {
     Table table = new Table("JOBS", by.toUpperCase(Locale.ROOT)).wrapLastColumn();
-    groups.forEach(group -> table.row(group.getJobs().toString(), group.getValue()));
+    groups.forEach(group -> table.row(group.getJobs(), group.getValue()));
     return table;
   }
 }

@@ -1,5 +1,6 @@
 package dev.agwp.cli.output;
 
+import dev.agwp.sdk.nullness.Nullable;
 import dev.agwp.spec.text.CiCommandFilter;
 import dev.agwp.spec.text.DisplayText;
 import dev.agwp.spec.text.Terminal;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -40,12 +42,12 @@ public final class Table {
   private boolean wraps;
 
   public Table(String... head) {
-    row(head);
+    row((Object[]) head);
   }
 
   /** @param cells as many as there are columns; null or empty for what there is not */
-  public void row(String... cells) {
-    rows.add(Stream.of(cells).map(cell -> cell == null || cell.isEmpty() ? EMPTY : DisplayText.printable(cell)).toList());
+  public void row(@Nullable Object... cells) {
+    rows.add(Stream.of(cells).map(cell -> Objects.toString(cell, "")).map(cell -> cell.isEmpty() ? EMPTY : DisplayText.printable(cell)).toList());
   }
 
   /** Truncates the last cell of the latest row at its start, as suits a program's output. */
