@@ -67,6 +67,15 @@ final class EnqueueFileTest {
   }
 
   @Test
+  void second_object_in_an_argument_is_rejected() {
+    Ran ran = enqueue("bad", "{\"priority\": 1} {\"delay_seconds\": 60}");
+
+    assertThat(ran.status()).isEqualTo(2);
+    assertThat(ran.err()).startsWith("REQUEST must contain one JSON object, but more follows");
+    assertThat(api.get("/v1/jobs?queue=bad").ok().path("jobs")).isEmpty();
+  }
+
+  @Test
   void same_key_in_different_objects_is_accepted() {
     assertThat(enqueue("files", "{\"payload\": {\"steps\": [{\"run\": 1}, {\"run\": 2}], \"run\": 3}}").status()).isZero();
   }
@@ -86,6 +95,9 @@ final class EnqueueFileTest {
       {"queue": "bad", "depends_on": []}       | has no field depends_on
       {"queue": "first", "queue": "bad"}       | repeats the key /queue at line 1
       {"payload": {"a": [{"b": 1, "b": 2}]}}   | repeats the key /payload/a/0/b at line 1
+      {"payload": {}, "payload": {"a": 1}}     | repeats the key /payload at line 1
+      {"payload": {"a": 1e9999999999}}         | contains a number whose exponent is out of range
+      {"queue": "bad", "payload": {"ü": 1}}    | is not valid UTF-8
       {"queue": "bad", "payload": {"a": 0123}} | is not valid JSON
       {"priority": 1}                          | names no queue
       {"queue": "bad", "payload": {"a": "ü"}}  | is not valid UTF-8

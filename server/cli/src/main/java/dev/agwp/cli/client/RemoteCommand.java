@@ -3,12 +3,14 @@ package dev.agwp.cli.client;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agwp.cli.input.DuplicateKeys;
+import dev.agwp.cli.input.JsonFile;
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.AgwpException;
 import dev.agwp.spec.Contract;
+import dev.agwp.spec.text.InvalidInputException;
 import java.io.PrintWriter;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -186,9 +188,11 @@ public abstract class RemoteCommand implements Callable<Integer> {
   }
 
   public final void rejectDuplicateKeys(String label, String json) {
-    DuplicateKeys.find(label, json).ifPresent(error -> {
-      throw wrong(error);
-    });
+    try {
+      JsonFile.parse(label, json.getBytes(StandardCharsets.UTF_8));
+    } catch (InvalidInputException invalid) {
+      throw wrong(String.valueOf(invalid.getMessage()));
+    }
   }
 
   public final ParameterException wrong(String what) {

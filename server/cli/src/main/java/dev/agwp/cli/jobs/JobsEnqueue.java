@@ -5,7 +5,7 @@ import dev.agwp.cli.client.Server;
 import dev.agwp.cli.input.JsonFile;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.nullness.Nullable;
-import java.io.IOException;
+import dev.agwp.spec.text.InvalidInputException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -45,9 +45,9 @@ final class JobsEnqueue extends RemoteCommand {
       throw wrong("--file is empty");
     }
     try {
-      return request(JsonFile.label(file), JsonFile.read(file), EnqueueJobRequest.class);
-    } catch (IOException unusable) {
-      throw wrong(unusable.getMessage());
+      return request(JsonFile.label(file), JsonFile.read(file).toString(), EnqueueJobRequest.class);
+    } catch (InvalidInputException unusable) {
+      throw wrong(String.valueOf(unusable.getMessage()));
     }
   }
 }
