@@ -1,9 +1,11 @@
 package dev.agwp.app.relay;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agwp.cli.client.CallFailed;
-import dev.agwp.cli.client.Server;
+import dev.agwp.sdk.AgwpClient;
+import dev.agwp.sdk.AgwpException;
+import dev.agwp.sdk.Call;
+import dev.agwp.sdk.model.EnqueueJobsResponse;
+import dev.agwp.sdk.model.Job;
 import dev.agwp.spec.text.DisplayText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,15 +18,15 @@ final class Delivery {
   private static final Set<String> ROW_ERRORS = Set.of("invalid_argument", "payload_too_large", "already_exists", "failed_precondition");
   private static final int MAX_BATCH_BYTES = 1024 * 1024;
 
-  private final Server server;
+  private final AgwpClient api;
   private final Set<String> knownFields;
   private final List<OutboxRow> sent = new ArrayList<>();
   private final Map<OutboxRow, String> errors = new LinkedHashMap<>();
 
-  private record Job(OutboxRow row, ObjectNode request) {}
+  private record Entry(OutboxRow row, ObjectNode request) {}
 
-  Delivery(Server server, Set<String> knownFields) {
-    this.server = server;
+  Delivery(AgwpClient api, Set<String> knownFields) {
+    this.api = api;
     this.knownFields = knownFields;
   }
 
@@ -36,14 +38,14 @@ final class Delivery {
     return errors;
   }
 
-  /** @throws CallFailed for a failure that is not the fault of a row. The results until then remain valid. */
+  /** @throws AgwpException for a failure that is not the fault of a row. The results until then remain valid. */
   void send(List<OutboxRow> rows) {
-    List<Job> batch = new ArrayList<>();
+    List<Entry> batch = new ArrayList<>();
     long bytes = 0;
     for (OutboxRow row : rows) {
-      Job job;
+      Entry job;
       try {
-        job = new Job(row, row.toRequest(knownFields));
+        job = new Entry(row, row.toRequest(knownFields));
       } catch (IllegalArgumentException invalid) {
         errors.put(row, DisplayText.printable(String.valueOf(invalid.getMessage())));
         continue;
@@ -63,7 +65,7 @@ final class Delivery {
     flush(batch);
   }
 
-  private void flush(List<Job> batch) {
+  private void flush(List<Entry> batch) {
     if (!batch.isEmpty()) {
       enqueue(batch);
       batch.clear();
@@ -71,40 +73,38 @@ final class Delivery {
   }
 
   /** A batch is stored whole or not at all, so a rejected batch is halved until the invalid rows are alone. */
-  private void enqueue(List<Job> jobs) {
+  private void enqueue(List<Entry> jobs) {
     try {
       post(jobs);
       jobs.forEach(job -> sent.add(job.row()));
-    } catch (CallFailed failed) {
-      JsonNode problem = failed.problem();
-      if (!isRowError(problem)) {
+    } catch (AgwpException failed) {
+      if (!isRowError(failed)) {
         throw failed;
       } else if (jobs.size() > 1) {
         enqueue(jobs.subList(0, jobs.size() / 2));
         enqueue(jobs.subList(jobs.size() / 2, jobs.size()));
-      } else if (problem.path("reason").asText().equals("removed")) {
+      } else if ("removed".equals(failed.reason())) {
         // The job was created, and retention has deleted it since.
         sent.add(jobs.get(0).row());
       } else {
-        errors.put(jobs.get(0).row(), DisplayText.printable(problem.path("detail").asText()));
+        errors.put(jobs.get(0).row(), DisplayText.printable(String.valueOf(failed.getMessage())));
       }
     }
   }
 
-  private void post(List<Job> jobs) {
-    if (jobs.size() == 1) {
-      server.ask("/v1/jobs", jobs.get(0).request());
+  /** Sends the rows' own text, which a generated request type would parse and rewrite. */
+  private void post(List<Entry> jobs) {
+    List<ObjectNode> requests = jobs.stream().map(Entry::request).toList();
+    if (requests.size() == 1) {
+      api.call(new Call<>(Job.class, "POST", "/v1/jobs").operationId("enqueueJob").body(requests.get(0)));
     } else {
-      ObjectNode batch = Server.JSON.createObjectNode();
-      jobs.forEach(job -> batch.withArrayProperty("jobs").add(job.request()));
-      server.ask("/v1/jobs/batch", batch);
+      api.call(new Call<>(EnqueueJobsResponse.class, "POST", "/v1/jobs/batch").operationId("enqueueJobs").body(Map.of("jobs", requests)));
     }
   }
 
   /** A forbidden queue is reported with its field. A missing scope is not, and would affect every row. */
-  private static boolean isRowError(JsonNode problem) {
-    String code = problem.path("code").asText();
-    return (ROW_ERRORS.contains(code) && !problem.path("reason").asText().equals("slow_body"))
-        || (code.equals("permission_denied") && !problem.path("errors").isEmpty());
+  private static boolean isRowError(AgwpException failed) {
+    return failed.isFromServer() && ((ROW_ERRORS.contains(failed.code()) && !"slow_body".equals(failed.reason()))
+        || (failed.code().equals("permission_denied") && !failed.fieldErrors().isEmpty()));
   }
 }

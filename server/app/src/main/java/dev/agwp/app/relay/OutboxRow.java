@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
-import dev.agwp.cli.client.Server;
+import dev.agwp.cli.client.Json;
 import dev.agwp.server.http.message.BodyLimit;
 import dev.agwp.server.http.message.JsonObject;
 import dev.agwp.server.problem.Quoted;
@@ -57,8 +57,8 @@ record OutboxRow(Object key, String id, long bytes, @Nullable byte[] request, Ch
   }
 
   private static ObjectNode readFields(CharBuffer json, Set<String> knownFields) throws IOException {
-    ObjectNode fields = Server.JSON.createObjectNode();
-    try (JsonParser parser = Server.JSON.createParser(json.array(), 0, json.limit())) {
+    ObjectNode fields = Json.MAPPER.createObjectNode();
+    try (JsonParser parser = Json.MAPPER.createParser(json.array(), 0, json.limit())) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new IllegalArgumentException("request must be a JSON object");
       }

@@ -73,14 +73,17 @@ final class Relay {
   private boolean sendBatch(Outbox outbox) throws SQLException {
     List<OutboxRow> rows = outbox.take();
     metrics.read(rows);
-    Delivery delivery = new Delivery(server, knownFields);
+    Delivery delivery = new Delivery(server.api(), knownFields);
     try {
-      delivery.send(rows);
+      // Request IDs make a second delivery harmless, so a failure needs no warning that the jobs may be stored.
+      return server.readOnly(() -> {
+        delivery.send(rows);
+        return !rows.isEmpty();
+      });
     } finally {
       outbox.settle(delivery.sent(), delivery.errors());
       metrics.settled(delivery);
       delivery.errors().forEach((row, error) -> log.println("Row " + row.id() + " is set aside: " + error));
     }
-    return !rows.isEmpty();
   }
 }

@@ -30,7 +30,7 @@ final class RelayTest {
   @EveryDatabase
   void rows_become_jobs_in_order_with_their_payloads_unchanged(TestDatabase database) throws Exception {
     Api api = database.serve();
-    String payload = "{\"z\":9007199254740993,\"a\":1.10,\"text\":\"größer\"}";
+    String payload = "{\"z\":9007199254740993,\"a\":1.10,\"text\":\"größer" + "😀x".repeat(5_000) + "\"}";
     try (TestDatabase application = Outboxes.ofSameKindAs(database)) {
       Outboxes.insert(application, JOB, "{\"queue\": \"q\", \"name\": \"n\"}", "{\"queue\": \"q\", \"name\": \"n\", \"payload\": " + payload + "}",
           JOB);
@@ -58,6 +58,23 @@ final class RelayTest {
       assertThat(relay.err()).contains("needs AGWP server 1.10.0 or later");
       assertThat(database.number("select count(*) from job")).isZero();
       assertThat(application.number("select count(*) from agwp_outbox where error is null")).isOne();
+    }
+  }
+
+  @Test
+  void rows_stay_in_the_outbox_if_a_gateway_responds_instead_of_the_server() throws Exception {
+    try (TestDatabase database = TestDatabase.sqlite(); TestDatabase application = Outboxes.ofSameKindAs(database);
+        Gateway gateway = new Gateway(database.serve())) {
+      gateway.answers(call -> call.startsWith("POST "), 200, "{\"status\": \"ok\"}");
+      for (int rows = 1; rows <= 2; rows++) {
+        Outboxes.insert(application, JOB);
+
+        Ran relay = AgwpCommand.here("relay", "--once", "--source", application.url(), "--server", gateway.uri().toString());
+
+        assertThat(relay.status()).isEqualTo(69);
+        assertThat(relay.err()).contains("not an AGWP response").doesNotContain("may still have been applied");
+        assertThat(application.number("select count(*) from agwp_outbox where error is null")).isEqualTo(rows);
+      }
     }
   }
 
