@@ -8,6 +8,7 @@ import dev.agwp.app.AgwpCommand.Ran;
 import dev.agwp.server.retention.Retention;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.faults.Gateway;
 import dev.agwp.testing.CiTier;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -50,6 +51,28 @@ final class SettingsCommandsTest {
 
     run("schedules", "set", "yearly", "0 0 2 1 *", "{\"queue\": \"q\"}");
     assertThat(schedule().get("job").has("labels")).as("JOB replaces the whole job").isFalse();
+  }
+
+  @Test
+  void misspelled_missed_runs_is_a_usage_error() {
+    Ran set = call("schedules", "set", "yearly", "@yearly", "--queue", "q", "--missed-runs", "skipp");
+
+    assertThat(set.status()).isEqualTo(2);
+    assertThat(set.err()).contains("--missed-runs must be skip, one or all, got skipp");
+  }
+
+  @Test
+  void changing_one_field_of_a_schedule_resends_the_fields_of_a_newer_server() throws Exception {
+    run("schedules", "set", "yearly", "@yearly", "--queue", "q");
+    ObjectNode newer = schedule();
+    newer.withObjectProperty("job").put("region", "eu");
+    try (Gateway gateway = new Gateway(api)) {
+      gateway.answers(call -> call.startsWith("GET /v1/schedules/"), 200, newer.toString());
+
+      Ran set = here("schedules", "set", "yearly", "--priority", "7", "--server", gateway.uri().toString());
+
+      assertThat(set.err()).as("the real server receives the field, and reports it").contains("ignored fields", "job.region");
+    }
   }
 
   @Test

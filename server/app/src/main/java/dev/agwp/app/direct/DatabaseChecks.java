@@ -1,6 +1,5 @@
 package dev.agwp.app.direct;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.cli.doctor.Finding;
 import dev.agwp.server.operations.Damage;
 import dev.agwp.server.operations.DatabaseMapper;
@@ -37,9 +36,9 @@ final class DatabaseChecks {
 
   private DatabaseChecks() {}
 
-  static List<JsonNode> run(DatabaseOption option) {
+  static List<Finding> run(DatabaseOption option) {
     try (Database database = option.openToRead()) {
-      Optional<JsonNode> inTheWay = database.kind() == DatabaseKind.POSTGRESQL ? inTheWay(database) : Optional.empty();
+      Optional<Finding> inTheWay = database.kind() == DatabaseKind.POSTGRESQL ? inTheWay(database) : Optional.empty();
       if (inTheWay.isPresent()) {
         // The other checks might wait for them too.
         return List.of(inTheWay.get());
@@ -50,9 +49,9 @@ final class DatabaseChecks {
       long mebibytes = tables.stream().mapToLong(SizeRow::bytes).sum() / MIB;
       return Stream.of(
           Stream.of(schema(database), room(database, mebibytes), deadRows(tables), transactions(oldest), pool(free, database.connectionsMax())),
-          database.kind() == DatabaseKind.SQLITE ? Stream.of(file(database, mebibytes)) : Stream.<JsonNode>empty(),
+          database.kind() == DatabaseKind.SQLITE ? Stream.of(file(database, mebibytes)) : Stream.<Finding>empty(),
           SetUp.warnings(database).stream().map(warning -> Finding.warning("set-up", warning)),
-          database.isCurrent() ? rows(database).stream() : Stream.<JsonNode>empty()).flatMap(findings -> findings).toList();
+          database.isCurrent() ? rows(database).stream() : Stream.<Finding>empty()).flatMap(findings -> findings).toList();
     } catch (CannotOpenDatabase | ApiException | PersistenceException unreadable) {
       return List.of(Finding.fault("database", CannotOpenDatabase.why(unreadable) + ". Check that the database is running and that --db or AGWP_DB is "
           + "correct."));
@@ -70,14 +69,14 @@ final class DatabaseChecks {
     return database.read(tx -> tx.mapper(DatabaseMapper.class).blockers(holders.toArray(String[]::new)));
   }
 
-  private static Optional<JsonNode> inTheWay(Database database) {
+  private static Optional<Finding> inTheWay(Database database) {
     // Those that are still open once the holders have been watched are old.
     String[] untimed = database.read(tx -> tx.mapper(CommitMapper.class).untimed());
     List<String> blockers = blockers(database);
     return blockers.isEmpty() ? Optional.empty() : Optional.of(commitsOrLocks(database, blockers, untimed));
   }
 
-  private static JsonNode commitsOrLocks(Database database, List<String> blockers, String[] untimed) {
+  private static Finding commitsOrLocks(Database database, List<String> blockers, String[] untimed) {
     // What a session waits for is told to its own role alone.
     String caution = blockers.stream().noneMatch(blocker -> blocker.endsWith("(agwp-server)")) ? ""
         : " Before you terminate a server's session, rerun doctor with the servers' role: the session may be waiting for a standby.";
@@ -87,7 +86,7 @@ final class DatabaseChecks {
             + ". End its transaction or use pg_terminate_backend; session 0 is a prepared transaction in pg_prepared_xacts." + caution));
   }
 
-  private static JsonNode schema(Database database) {
+  private static Finding schema(Database database) {
     if (!database.isCurrent()) {
       return Finding.warning("schema",
           "does not match this release. A server migrates an older schema at start-up. A newer schema needs the release that migrated it.");
@@ -98,7 +97,7 @@ final class DatabaseChecks {
         : Finding.fault("schema", "these indexes or triggers are missing, disabled or invalid: " + missing + ". " + WHEN_DAMAGED);
   }
 
-  private static JsonNode file(Database database, long mebibytes) {
+  private static Finding file(Database database, long mebibytes) {
     if (mebibytes > CHECKED_MIB_MAX) {
       return Finding.ok("file", "too large to check here; run pragma quick_check in sqlite3");
     }
@@ -107,7 +106,7 @@ final class DatabaseChecks {
   }
 
   /** What a move of the database, or a clock that was wrong, has left. */
-  private static Optional<JsonNode> rows(Database database) {
+  private static Optional<Finding> rows(Database database) {
     try {
       if (database.kind() == DatabaseKind.POSTGRESQL && database.read(tx -> tx.mapper(DatabaseMapper.class).sequencesBehind()) > 0) {
         return Optional.of(Finding.fault("rows", "a sequence is behind its table, as after logical replication, so enqueues will fail. "
@@ -123,7 +122,7 @@ final class DatabaseChecks {
     }
   }
 
-  private static JsonNode room(Database database, long mebibytes) {
+  private static Finding room(Database database, long mebibytes) {
     String size = "the database uses " + mebibytes + " MiB";
     try {
       database.checkRoom(Deadline.NONE);
@@ -133,7 +132,7 @@ final class DatabaseChecks {
     }
   }
 
-  private static JsonNode deadRows(List<SizeRow> tables) {
+  private static Finding deadRows(List<SizeRow> tables) {
     String many = tables.stream().filter(table -> table.deadRows() != null && table.deadRows() > DEAD_ROWS_MAX)
         .map(table -> table.name() + " " + table.deadRows()).collect(Collectors.joining(", "));
     return many.isEmpty() ? Finding.ok("dead rows", "no table has over a million dead rows")
@@ -141,14 +140,14 @@ final class DatabaseChecks {
   }
 
   /** @param free null where connections are not limited */
-  private static JsonNode pool(Integer free, int ofAServer) {
+  private static Finding pool(Integer free, int ofAServer) {
     return free == null || free >= ofAServer ? Finding.ok("pool", "enough free connections for another server")
         : Finding.warning("pool", Math.max(free, 0) + " connections are free besides those of this command, and a server needs " + ofAServer
             + ". Raise max_connections or the connection limit of the database or role, or close idle sessions (see pg_stat_activity).");
   }
 
   /** @param oldestSeconds null where there is none */
-  private static JsonNode transactions(Double oldestSeconds) {
+  private static Finding transactions(Double oldestSeconds) {
     Duration oldest = Duration.ofSeconds(oldestSeconds == null ? 0 : oldestSeconds.longValue());
     return oldest.compareTo(TRANSACTION_MAX) < 0 ? Finding.ok("transactions", "no transaction has been open for over 10 minutes")
         : Finding.warning("transactions",

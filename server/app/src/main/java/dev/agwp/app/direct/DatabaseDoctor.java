@@ -1,8 +1,8 @@
 package dev.agwp.app.direct;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.doctor.DoctorCommand;
+import dev.agwp.cli.doctor.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -15,8 +15,8 @@ public final class DatabaseDoctor extends DoctorCommand {
   private DatabaseOption database;
 
   @Override
-  protected List<JsonNode> items(Server server) {
-    List<JsonNode> findings = new ArrayList<>(super.items(server));
+  protected List<Finding> items(Server server) {
+    List<Finding> findings = new ArrayList<>(super.items(server));
     if (System.getenv("AGWP_DB") != null || command().commandLine().getParseResult().hasMatchedOption("--db")) {
       findings.addAll(DatabaseChecks.run(database));
     }

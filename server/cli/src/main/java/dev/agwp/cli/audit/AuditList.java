@@ -1,9 +1,9 @@
 package dev.agwp.cli.audit;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.cli.client.JsonListing;
+import dev.agwp.cli.client.Listing;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.output.Table;
+import dev.agwp.sdk.model.AuditEvent;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,8 +16,8 @@ import picocli.CommandLine.Parameters;
 /** {@code agwp audit list}. */
 @Command(name = "list", description = {
     "Lists recent audit events, newest last.",
-    "Searches the last " + AuditLog.LOOKED_AT_MAX + " events, or the whole log with --json and no --limit. Requires a credential for all queues."})
-public final class AuditList extends JsonListing {
+    "Searches the last " + AuditLog.MAX_SEARCHED + " events, or the whole log with --json and no --limit. Requires a credential for all queues."})
+public final class AuditList extends Listing<AuditEvent> {
   private static final int DEFAULT_LIMIT = 20;
 
   @Parameters(arity = "0..1", paramLabel = "TEXT", defaultValue = "",
@@ -28,16 +28,16 @@ public final class AuditList extends JsonListing {
   private Optional<Integer> specifiedLimit = Optional.empty();
 
   @Override
-  protected List<JsonNode> items(Server server) {
-    return new AuditLog(server).latest(specifiedLimit.orElse(DEFAULT_LIMIT), this::matches);
+  protected List<AuditEvent> items(Server server) {
+    return AuditLog.latest(server.api(), specifiedLimit.orElse(DEFAULT_LIMIT), this::matches);
   }
 
   @Override
-  protected Optional<Stream<JsonNode>> unlimitedItems(Server server) {
-    return specifiedLimit.isPresent() ? Optional.empty() : Optional.of(new AuditLog(server).all().filter(this::matches));
+  protected Optional<Stream<AuditEvent>> unlimitedItems(Server server) {
+    return specifiedLimit.isPresent() ? Optional.empty() : Optional.of(AuditLog.all(server.api()).filter(this::matches));
   }
 
-  private boolean matches(JsonNode event) {
+  private boolean matches(AuditEvent event) {
     return String.join(" ", AuditLog.cells(event)).contains(text);
   }
 
@@ -47,11 +47,11 @@ public final class AuditList extends JsonListing {
   }
 
   @Override
-  protected Table table(List<JsonNode> events, Server server) {
-    Set<String> jobIds = events.stream().map(event -> event.path("job_id").asText()).collect(Collectors.toSet());
+  protected Table table(List<AuditEvent> events, Server server) {
+    Set<String> jobIds = events.stream().map(AuditEvent::getJobId).collect(Collectors.toSet());
     Table table = new Table("TIME", "EVENT", "CALLER", "TARGET", "DETAILS").shortenIds("TARGET", jobIds::contains).truncate("DETAILS", 20)
         .hide("CALLER").truncate("DETAILS", 10).hide("DETAILS");
-    events.forEach(event -> table.row(AuditLog.cells(event)));
+    events.forEach(event -> table.row((Object[]) AuditLog.cells(event)));
     return table;
   }
 }

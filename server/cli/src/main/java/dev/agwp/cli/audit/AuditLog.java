@@ -1,73 +1,56 @@
 package dev.agwp.cli.audit;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.cli.client.Server;
-import java.time.Instant;
+import dev.agwp.sdk.AgwpClient;
+import dev.agwp.sdk.Queries.ListAuditEventsQuery;
+import dev.agwp.sdk.model.AuditEvent;
+import dev.agwp.sdk.nullness.Nullable;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The audit log as the contract answers it: by numbers, a page at a time. */
+/** Reads and formats audit events. */
 public final class AuditLog {
-  static final int LOOKED_AT_MAX = 100_000;
+  static final int MAX_SEARCHED = 100_000;
   private static final int PAGE = 1_000;
 
-  private final Server server;
-
-  AuditLog(Server server) {
-    this.server = server;
-  }
-
-  long last() {
-    return server.get("/v1/audit/head").path("seq").asLong();
-  }
-
-  List<JsonNode> after(long seq) {
-    return Server.items(server.get("/v1/audit/events?limit=" + PAGE + "&after=" + seq), "events").toList();
-  }
+  private AuditLog() {}
 
   /** Returns the events up to the current end of the log, oldest first. Pages are read on demand. */
-  Stream<JsonNode> all() {
-    long last = last();
-    return Stream.iterate(after(0), page -> !page.isEmpty(), page -> after(page.get(page.size() - 1).path("seq").asLong()))
-        .flatMap(List::stream).takeWhile(event -> event.path("seq").asLong() <= last);
+  static Stream<AuditEvent> all(AgwpClient api) {
+    long last = api.getAuditHead().getSeq();
+    return api.listAuditEventsAll(new ListAuditEventsQuery().after(0L).limit(PAGE)).stream().takeWhile(event -> event.getSeq() <= last);
   }
 
-  /** The latest that are wanted, among the last {@link #LOOKED_AT_MAX}; in their order. */
-  List<JsonNode> latest(int most, Predicate<JsonNode> isWanted) {
-    Deque<JsonNode> found = new ArrayDeque<>();
-    long last = last();
-    for (long upTo = last; upTo > Math.max(0, last - LOOKED_AT_MAX) && found.size() < most; upTo -= PAGE) {
+  /** Returns the latest matches among the last {@link #MAX_SEARCHED} events, oldest first. */
+  static List<AuditEvent> latest(AgwpClient api, int limit, Predicate<AuditEvent> filter) {
+    List<AuditEvent> found = new ArrayList<>();
+    long last = api.getAuditHead().getSeq();
+    for (long upTo = last; upTo > Math.max(0, last - MAX_SEARCHED) && found.size() < limit; upTo -= PAGE) {
       long end = upTo;
-      // Where old events were removed, the page begins later and goes on further.
-      List<JsonNode> page = after(Math.max(0, upTo - PAGE)).stream().filter(event -> event.path("seq").asLong() <= end).toList();
-      for (int i = page.size() - 1; i >= 0 && found.size() < most; i--) {
-        if (isWanted.test(page.get(i))) {
-          found.addFirst(page.get(i));
-        }
-      }
+      // If old events were deleted, the page starts later and extends past the end.
+      List<AuditEvent> page = api.listAuditEvents(new ListAuditEventsQuery().after(Math.max(0, end - PAGE)).limit(PAGE)).getEvents();
+      found.addAll(0, page.stream().filter(event -> event.getSeq() <= end).filter(filter).toList());
     }
-    return List.copyOf(found);
+    return found.stream().skip(Math.max(0, found.size() - limit)).toList();
   }
 
-  /** What a person reads of an event: when, what, who, where, and what else is known. */
-  public static String[] cells(JsonNode event) {
-    // One that is damaged, or of a later release, has nothing but its number and its bytes.
-    String at = event.has("at") ? Instant.parse(event.path("at").asText()).truncatedTo(ChronoUnit.SECONDS).toString() : "";
-    return new String[] {at, event.path("kind").asText("event " + event.path("seq") + " cannot be read"), caller(event),
-        text(event, " ", "queue", "job_id", "subject"), text(event, " ", "outcome", "reason", "detail")};
+  /** Returns the time, kind, caller, target and details. An event that is corrupt or from a later release has only its number. */
+  public static String[] cells(AuditEvent event) {
+    return new String[] {event.getAt() == null ? "" : event.getAt().toInstant().truncatedTo(ChronoUnit.SECONDS).toString(),
+        Objects.requireNonNullElse(event.getKind(), "event " + event.getSeq() + " cannot be read"), caller(event.getPrincipal(), event.getWorker()),
+        join(" ", event.getQueue(), event.getJobId(), event.getSubject()), join(" ", event.getOutcome(), event.getReason(), event.getDetail())};
   }
 
-  /** As {@code claimed_by} has it; empty when nobody called. */
-  public static String caller(JsonNode message) {
-    return text(message, "|", "principal", "worker");
+  /** Formats a caller like {@code claimed_by}. */
+  public static String caller(@Nullable String principal, @Nullable String worker) {
+    return join("|", principal, worker);
   }
 
-  private static String text(JsonNode message, String between, String... fields) {
-    return Stream.of(fields).filter(message::has).map(field -> message.path(field).asText()).collect(Collectors.joining(between));
+  private static String join(String separator, @Nullable String... parts) {
+    return Stream.of(parts).filter(Objects::nonNull).collect(Collectors.joining(separator));
   }
 }

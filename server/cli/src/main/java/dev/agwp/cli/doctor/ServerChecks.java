@@ -1,23 +1,29 @@
 package dev.agwp.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.cli.audit.AuditLog;
 import dev.agwp.cli.client.CallFailed;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.queues.QueuesCommand;
+import dev.agwp.sdk.AgwpException;
+import dev.agwp.sdk.Queries.ListWorkersQuery;
+import dev.agwp.sdk.model.Queue;
+import dev.agwp.sdk.model.WorkerInfo;
+import dev.agwp.sdk.nullness.Nullable;
 import dev.agwp.spec.text.DisplayText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What can be told of a server by its contract and its metrics. */
+/** Diagnoses a server through its API and its metrics. */
 final class ServerChecks {
   private static final Duration CLOCK_MAX = Duration.ofSeconds(5);
   private static final Duration CERTIFICATE_MIN = Duration.ofDays(14);
@@ -34,26 +40,34 @@ final class ServerChecks {
   private static final Duration OVERDUE_MAX = Duration.ofHours(2);
 
   private final Server server;
-  private final List<JsonNode> findings = new ArrayList<>();
+  private final List<Finding> findings = new ArrayList<>();
+  /** In the Prometheus text format, or an error response if the caller may not read metrics. */
+  private String metrics = "";
 
   ServerChecks(Server server) {
     this.server = server;
   }
 
-  List<JsonNode> run() {
+  List<Finding> run() {
     try {
-      List<JsonNode> queues = QueuesCommand.all(server).toList();
+      List<Queue> queues = QueuesCommand.all(server.api());
       findings.add(Finding.ok("server", server.base() + " is reachable and has " + queues.size() + (queues.size() == 1 ? " queue" : " queues")));
       clock();
       certificate();
+      metrics = server.metrics();
       queues(queues);
-      server.metric("agwp_retention_overdue_seconds").ifPresent(seconds -> removal(Duration.ofSeconds((long) seconds), queues));
+      metric("agwp_retention_overdue_seconds").ifPresent(seconds -> removal(Duration.ofSeconds((long) seconds), queues));
       stalledWork();
       auditLog();
-    } catch (CallFailed failed) {
-      findings.add(Finding.fault("server", failed.getMessage()));
+    } catch (AgwpException | CallFailed failed) {
+      findings.add(Finding.fault("server", server.explain(failed).getMessage()));
     }
     return findings;
+  }
+
+  private OptionalDouble metric(String name) {
+    return metrics.lines().filter(line -> line.startsWith(name + " ")).mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
+        .findFirst();
   }
 
   private void stalledWork() {
@@ -66,7 +80,7 @@ final class ServerChecks {
   }
 
   private void warnAbove(long most, String metric, String what, String warning) {
-    if (server.metric(metric).orElse(0) > most) {
+    if (metric(metric).orElse(0) > most) {
       findings.add(Finding.warning(what, warning));
     }
   }
@@ -88,81 +102,76 @@ final class ServerChecks {
     }
   }
 
-  private void queues(List<JsonNode> queues) {
-    Predicate<JsonNode> isPaused = queue -> queue.path("paused").asBoolean();
+  private void queues(List<Queue> queues) {
+    Predicate<Queue> isPaused = Queue::getPaused;
     check("paused", names(queues, isPaused), "no queue is paused", "paused queues: ",
         "To resume a queue, run " + server.program() + " queues resume QUEUE.");
-    Set<String> deadLetterQueues = queues.stream().map(queue -> queue.path("dead_letter_queue").asText()).collect(Collectors.toSet());
-    Predicate<JsonNode> needsWorker = isPaused.negate().and(queue -> !deadLetterQueues.contains(queue.path("queue").asText()));
-    check("waiting", names(queues, needsWorker.and(queue -> readyAge(queue).asLong() > WAITING_SECONDS_MAX)),
+    Set<String> deadLetterQueues = queues.stream().map(Queue::getDeadLetterQueue).collect(Collectors.toSet());
+    Predicate<Queue> needsWorker = isPaused.negate().and(queue -> !deadLetterQueues.contains(queue.getQueue()));
+    // The ready age ignores jobs that wait for a limit of their key, and is absent if no job waits.
+    check("waiting", names(queues, needsWorker.and(queue -> Objects.requireNonNullElse(queue.getOldestReadyAgeSeconds(), 0L) > WAITING_SECONDS_MAX)),
         "no unpaused queue has a job claimable for over 5 minutes", "jobs have been claimable for over 5 minutes in ",
         "Start workers, unless the jobs' waiting_for field shows a limit; " + server.program() + " workers lists the active workers.");
-    workers(names(queues, needsWorker.and(queue -> readyAge(queue).isNumber())));
-    List<JsonNode> asked = mayHaveCallers(queues).map(name -> QueuesCommand.one(server, name)).toList();
-    check("fencing", callers(asked, "unfenced_calls"), "no calls without a fencing token in the last 30 "
-        + "days", "calls without a fencing token in the last 30 days by ",
+    workers(names(queues, needsWorker.and(queue -> queue.getOldestReadyAgeSeconds() != null)));
+    List<Queue> details = mayHaveCallers(queues).map(server.api()::getQueue).toList();
+    check("fencing", each(details, Queue::getUnfencedCalls).map(calls -> AuditLog.caller(calls.getPrincipal(), calls.getWorker())),
+        "no calls without a fencing token in the last 30 days", "calls without a fencing token in the last 30 days by ",
         "Upgrade their SDKs, or make them send fencing_token.");
-    check("evidence", callers(asked, "attestation_faults"), "no invalid attestations",
-        "a queue that requires attestations would reject those from ",
+    check("evidence", each(details, Queue::getAttestationFaults).map(faults -> AuditLog.caller(faults.getPrincipal(), faults.getWorker())),
+        "no invalid attestations", "a queue that requires attestations would reject those from ",
         "For the reasons, see attestation_faults in " + server.program() + " queues show QUEUE.");
-    long kept = queues.stream().map(queue -> queue.path("depth"))
-        .mapToLong(depth -> depth.path("succeeded").asLong() + depth.path("dead").asLong() + depth.path("cancelled").asLong()).sum();
+    long kept = queues.stream().map(Queue::getDepth).mapToLong(depth -> depth.getSucceeded() + depth.getDead() + depth.getCancelled()).sum();
     findings.add(kept < KEPT_MAX ? Finding.ok("retention", kept + (kept == 1 ? " finished job is stored" : " finished jobs are stored"))
         : Finding.warning("retention", kept + " finished jobs are stored. To delete old jobs, use for example serve --retain-succeeded 30d."));
-  }
-
-  /** Ignores jobs that wait for a limit of their key. Missing if no job waits. */
-  private static JsonNode readyAge(JsonNode queue) {
-    return queue.path("oldest_ready_age_seconds");
   }
 
   /** Never reports a fault, which would change the exit status for servers whose workers start on demand. */
   private void workers(Stream<String> queuesWithWaitingJobs) {
     try {
-      List<JsonNode> workers = server.workers();
+      List<WorkerInfo> workers = server.api().listWorkersAll(new ListWorkersQuery().pageSize(1000)).stream().toList();
       Instant cutoff = server.now().minus(WORKER_SILENCE_MAX);
-      Set<String> served = workers.stream().filter(worker -> Instant.parse(worker.path("last_seen_at").asText()).isAfter(cutoff))
-          .flatMap(worker -> Server.items(worker, "queues")).map(JsonNode::asText).collect(Collectors.toSet());
+      Set<String> served = workers.stream().filter(worker -> worker.getLastSeenAt().toInstant().isAfter(cutoff))
+          .flatMap(worker -> worker.getQueues().stream()).collect(Collectors.toSet());
       check("workers", queuesWithWaitingJobs.filter(queue -> !served.contains(queue)), "every unpaused queue with waiting jobs has a worker",
           "jobs are waiting, but no worker was seen in the last 2 minutes, in ", "Start a worker, or check the queue's name.");
-    } catch (CallFailed failed) {
-      findings.add(Finding.warning("workers", "not checked: " + failed.getMessage()));
+    } catch (AgwpException | CallFailed failed) {
+      findings.add(Finding.warning("workers", "not checked: " + server.explain(failed).getMessage()));
     }
   }
 
-  /** To ask one for its callers takes a call, and there may be a queue for each run or customer: of many, the metrics say which to ask. */
-  private Stream<String> mayHaveCallers(List<JsonNode> queues) {
-    String metrics = queues.size() > FEW_QUEUES ? server.metrics() : "";
+  /** Reading a queue's callers takes one request. If there are many queues, such as one per customer, the metrics name those that have callers. */
+  private Stream<String> mayHaveCallers(List<Queue> queues) {
     Set<String> named = QUEUE_OF_CALLER.matcher(metrics).results().map(series -> series.group(1)).collect(Collectors.toSet());
-    boolean areTold = metrics.contains("\nagwp_queue_depth{");
-    return names(queues, queue -> !areTold || named.contains(queue.path("queue").asText()));
+    boolean usesMetrics = queues.size() > FEW_QUEUES && metrics.contains("\nagwp_queue_depth{");
+    return names(queues, queue -> !usesMetrics || named.contains(queue.getQueue()));
   }
 
-  private static Stream<String> names(List<JsonNode> queues, Predicate<JsonNode> which) {
-    return queues.stream().filter(which).map(queue -> queue.path("queue").asText());
+  private static Stream<String> names(List<Queue> queues, Predicate<Queue> which) {
+    return queues.stream().filter(which).map(Queue::getQueue);
   }
 
-  private static Stream<String> callers(List<JsonNode> queues, String field) {
-    return queues.stream().flatMap(queue -> Server.items(queue, field)).map(AuditLog::caller).distinct();
+  private static <T> Stream<T> each(List<Queue> queues, Function<Queue, @Nullable List<T>> field) {
+    return queues.stream().flatMap(queue -> Stream.ofNullable(field.apply(queue))).flatMap(List::stream);
   }
 
   private void check(String check, Stream<String> found, String ifNone, String before, String next) {
-    List<String> all = found.toList();
+    List<String> all = found.distinct().toList();
     String names = all.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
         + (all.size() > NAMES_MAX ? " and " + (all.size() - NAMES_MAX) + " more" : "");
     findings.add(names.isEmpty() ? Finding.ok(check, ifNone) : Finding.warning(check, before + names + ". " + next));
   }
 
-  private void removal(Duration overdue, List<JsonNode> queues) {
+  private void removal(Duration overdue, List<Queue> queues) {
     findings.add(overdue.compareTo(OVERDUE_MAX) <= 0 ? Finding.ok("removal", retentionStatus(queues))
         : Finding.warning("removal",
             "a job should have been deleted " + DisplayText.length(overdue) + " ago. If the delay does not shrink, see the server logs."));
   }
 
-  private String retentionStatus(List<JsonNode> queues) {
-    OptionalDouble onServer = server.metric("agwp_retention_configured");
+  private String retentionStatus(List<Queue> queues) {
+    OptionalDouble onServer = metric("agwp_retention_configured");
     boolean onQueue = queues.stream()
-        .anyMatch(queue -> Stream.of("succeeded", "dead", "cancelled").anyMatch(state -> queue.has("retain_" + state + "_seconds")));
+        .flatMap(queue -> Stream.of(queue.getRetainSucceededSeconds(), queue.getRetainDeadSeconds(), queue.getRetainCancelledSeconds()))
+        .anyMatch(Objects::nonNull);
     if (onQueue || onServer.orElse(0) > 0) {
       return "retention is deleting jobs on time";
     }
@@ -172,12 +181,12 @@ final class ServerChecks {
 
   private void auditLog() {
     try {
-      long unsealedSeconds = server.get("/v1/audit/head").path("unsealed_age_seconds").asLong();
+      long unsealedSeconds = Objects.requireNonNullElse(server.api().getAuditHead().getUnsealedAgeSeconds(), 0L);
       findings.add(unsealedSeconds <= UNSEALED_SECONDS_MAX ? Finding.ok("audit log", "sealing is up to date")
           : Finding.fault("audit log",
               "events have been unsealed for " + DisplayText.length(Duration.ofSeconds(unsealedSeconds)) + ". See the server logs for the cause."));
-    } catch (CallFailed refused) {
-      findings.add(Finding.warning("audit log", "not checked: " + refused.getMessage()));
+    } catch (AgwpException | CallFailed failed) {
+      findings.add(Finding.warning("audit log", "not checked: " + server.explain(failed).getMessage()));
     }
   }
 }

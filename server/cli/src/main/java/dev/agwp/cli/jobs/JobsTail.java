@@ -37,7 +37,7 @@ final class JobsTail extends RemoteCommand {
     do {
       page = api.watchEvents(new WatchEventsQuery().after(page.getLastSeq()).waitSeconds(20));
       for (AuditEvent event : page.getEvents()) {
-        String line = DisplayText.printable(String.join("  ", AuditLog.cells(Json.tree(event))));
+        String line = DisplayText.printable(String.join("  ", AuditLog.cells(event)));
         if (event.getJobId() != null && line.contains(text)) {
           out().println(json ? Json.line(event) : line);
         }

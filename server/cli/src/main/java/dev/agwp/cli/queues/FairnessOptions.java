@@ -1,8 +1,7 @@
 package dev.agwp.cli.queues;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agwp.cli.client.Server;
 import dev.agwp.cli.input.DurationOption;
+import dev.agwp.sdk.model.UpdateQueueRequest;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,17 +24,15 @@ final class FairnessOptions {
       description = "Period of --rate-limit-per-key, 1s to 1d. Initially 1s.")
   private Optional<Duration> period = Optional.empty();
 
-  /** Returns the specified options as fields of UpdateQueueRequest. */
-  ObjectNode fields(CommandSpec command) {
+  /** Overrides the fields of the request with the specified options. */
+  void applyTo(UpdateQueueRequest request, CommandSpec command) {
     if (fair && notFair) {
       throw new ParameterException(command.commandLine(), "Specify either --fair or --no-fair");
     }
-    ObjectNode fields = Server.JSON.createObjectNode();
     if (fair || notFair) {
-      fields.put("fair", fair);
+      request.fair(fair);
     }
-    rate.ifPresent(claims -> fields.put("rate_limit_per_key", claims));
-    period.ifPresent(duration -> fields.put("rate_limit_per_key_period_seconds", duration.toSeconds()));
-    return fields;
+    rate.ifPresent(request::rateLimitPerKey);
+    period.ifPresent(duration -> request.rateLimitPerKeyPeriodSeconds((int) Math.min(duration.toSeconds(), Integer.MAX_VALUE)));
   }
 }

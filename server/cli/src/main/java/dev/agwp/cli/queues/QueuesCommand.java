@@ -1,14 +1,16 @@
 package dev.agwp.cli.queues;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agwp.cli.client.JsonListing;
+import dev.agwp.cli.client.Listing;
 import dev.agwp.cli.client.RemoteCommand;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.output.Table;
+import dev.agwp.sdk.AgwpClient;
+import dev.agwp.sdk.Queries.ListQueuesQuery;
+import dev.agwp.sdk.model.Queue;
+import dev.agwp.sdk.model.QueueDepth;
+import dev.agwp.sdk.model.UpdateQueueRequest;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -20,30 +22,26 @@ import picocli.CommandLine.Parameters;
     subcommands = {QueuesCommand.ListQueues.class, QueuesCommand.One.class, QueuesCommand.SetOne.class, QueuesCommand.Pause.class,
         QueuesCommand.Resume.class})
 public final class QueuesCommand extends QueueListing {
-  public static Stream<JsonNode> all(Server server) {
-    return server.list("/v1/queues?page_size=1000", "queues");
-  }
-
-  /** With what a list leaves out: who sends no fencing token, and whose evidence is doubtful. */
-  public static JsonNode one(Server server, String name) {
-    return server.get("/v1/queues/" + Server.encoded(name));
+  /** The list omits each queue's unfenced calls and attestation faults, which only {@code getQueue} returns. */
+  public static List<Queue> all(AgwpClient api) {
+    return api.listQueuesAll(new ListQueuesQuery().pageSize(1000)).stream().toList();
   }
 
   @Command(name = "list", description = QueueListing.DESCRIPTION)
   static final class ListQueues extends QueueListing {}
 
   @Command(name = "show", description = "Shows all fields of a queue, including its limits, timeout, retry policy and retention.")
-  static final class One extends JsonListing {
+  static final class One extends Listing<Queue> {
     @Parameters(paramLabel = "QUEUE", description = "Queue name.")
     private String name;
 
     @Override
-    protected List<JsonNode> items(Server server) {
-      return List.of(one(server, name));
+    protected List<Queue> items(Server server) {
+      return List.of(server.api().getQueue(name));
     }
 
     @Override
-    protected Table table(List<JsonNode> queue, Server server) {
+    protected Table table(List<Queue> queue, Server server) {
       return fields(queue.get(0));
     }
   }
@@ -55,19 +53,19 @@ public final class QueuesCommand extends QueueListing {
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "REQUEST",
         description = "Fields of UpdateQueueRequest as JSON, such as {\"concurrency_limit\": 10}. The options below override them.")
-    private Optional<String> request = Optional.empty();
+    private Optional<String> json = Optional.empty();
 
     @Mixin
     private FairnessOptions fairness;
 
     @Override
     protected int run(Server server) {
-      ObjectNode settings = object("REQUEST", request.orElse("{}"), "UpdateQueueRequest").setAll(fairness.fields(command()));
-      if (request.isEmpty() && settings.isEmpty()) {
+      UpdateQueueRequest settings = request("REQUEST", json.orElse("{}"), UpdateQueueRequest.class);
+      fairness.applyTo(settings, command());
+      if (json.isEmpty() && settings.equals(new UpdateQueueRequest())) {
         throw wrong("Specify REQUEST, or an option such as --fair");
       }
-      JsonNode queue = server.patch("/v1/queues/" + Server.encoded(name), settings);
-      out().println(fields(queue).text(command().commandLine().getColorScheme().ansi()));
+      out().println(fields(server.api().updateQueue(name, settings)).text(command().commandLine().getColorScheme().ansi()));
       return DONE;
     }
   }
@@ -85,11 +83,11 @@ public final class QueuesCommand extends QueueListing {
 
     @Override
     protected final int run(Server server) {
-      // Else a name with a typing error would become a queue, and the one that is meant go on.
-      one(server, name);
-      JsonNode depth = server.patch("/v1/queues/" + Server.encoded(name), Server.JSON.createObjectNode().put("paused", paused)).path("depth");
-      out().println(name + (paused ? " is paused: " : " is active: ") + depth.path("queued").asText() + " queued, " + depth.path("claimed").asText()
-          + " claimed." + (paused && depth.path("claimed").asLong() > 0 ? " Claimed jobs keep running." : ""));
+      // An update would create a queue with a misspelled name, and leave the intended queue as it is.
+      server.api().getQueue(name);
+      QueueDepth depth = server.api().updateQueue(name, new UpdateQueueRequest().paused(paused)).getDepth();
+      out().println(name + (paused ? " is paused: " : " is active: ") + depth.getQueued() + " queued, " + depth.getClaimed() + " claimed."
+          + (paused && depth.getClaimed() > 0 ? " Claimed jobs keep running." : ""));
       return DONE;
     }
   }

@@ -3,8 +3,8 @@ package dev.agwp.cli.schedules;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.cli.client.Json;
 import dev.agwp.cli.client.RemoteCommand;
-import dev.agwp.cli.client.Server;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -25,7 +25,7 @@ final class ScheduledJobOptions {
 
   /** Returns the fields to change, with null for a field to remove. */
   ObjectNode changes(RemoteCommand command) {
-    ObjectNode changes = fields.map(json -> command.object("--job-fields", json, "EnqueueJobRequest")).orElseGet(Server.JSON::createObjectNode);
+    ObjectNode changes = fields.map(json -> command.object("--job-fields", json, "EnqueueJobRequest")).orElseGet(Json.MAPPER::createObjectNode);
     queue.ifPresent(name -> changes.put("queue", name));
     payload.ifPresent(json -> changes.set("payload", parsePayload(json, command)));
     priority.ifPresent(value -> changes.put("priority", value));
@@ -35,7 +35,7 @@ final class ScheduledJobOptions {
   private static ObjectNode parsePayload(String json, RemoteCommand command) {
     String expected = "--payload must be a JSON object such as {\"path\": \"a.txt\"}";
     try {
-      if (Server.JSON.reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(json) instanceof ObjectNode object) {
+      if (Json.MAPPER.reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(json) instanceof ObjectNode object) {
         command.rejectDuplicateKeys("--payload", json);
         return object;
       }

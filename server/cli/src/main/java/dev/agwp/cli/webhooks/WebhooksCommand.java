@@ -1,12 +1,15 @@
 package dev.agwp.cli.webhooks;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agwp.cli.client.CallFailed;
-import dev.agwp.cli.client.JsonListing;
+import dev.agwp.cli.client.Json;
+import dev.agwp.cli.client.Listing;
 import dev.agwp.cli.client.RemoteCommand;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.output.Table;
+import dev.agwp.sdk.AgwpException;
+import dev.agwp.sdk.Queries.ListWebhooksQuery;
+import dev.agwp.sdk.model.UpdateWebhookRequest;
+import dev.agwp.sdk.model.Webhook;
+import dev.agwp.sdk.nullness.Nullable;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
@@ -20,13 +23,13 @@ import picocli.CommandLine.Parameters;
     name = "webhooks",
     description = "Lists webhooks with their delivery position and last error.",
     subcommands = {WebhooksCommand.SetOne.class, WebhooksCommand.Pause.class, WebhooksCommand.Resume.class, WebhooksCommand.Remove.class})
-public final class WebhooksCommand extends JsonListing {
-  private static Stream<JsonNode> all(Server server) {
-    return server.list("/v1/webhooks?page_size=1000", "webhooks");
+public final class WebhooksCommand extends Listing<Webhook> {
+  private static Stream<Webhook> all(Server server) {
+    return server.api().listWebhooksAll(new ListWebhooksQuery().pageSize(1000)).stream();
   }
 
   @Override
-  protected List<JsonNode> items(Server server) {
+  protected List<Webhook> items(Server server) {
     return all(server).toList();
   }
 
@@ -36,28 +39,23 @@ public final class WebhooksCommand extends JsonListing {
   }
 
   @Override
-  protected Table table(List<JsonNode> webhooks, Server server) {
+  protected Table table(List<Webhook> webhooks, Server server) {
     Table table = new Table("WEBHOOK", "STATE", "QUEUE", "URL", "LAST EVENT", "LAST ERROR").truncate("URL", 30).wrapLastColumn()
         .hide("LAST EVENT").hide("QUEUE").hide("URL");
-    webhooks.forEach(
-        each -> table.row(each.path("webhook").asText(), each.path("paused").asBoolean() ? "paused" : each.has("last_error") ? "failing" : "ok",
-            each.path("queue").asText(), each.path("url").asText(), each.path("after").asText(), each.path("last_error").asText()));
+    webhooks.forEach(each -> table.row(each.getWebhook(), each.getPaused() ? "paused" : each.getLastError() != null ? "failing" : "ok",
+        each.getQueue(), each.getUrl(), each.getAfter(), each.getLastError()));
     return table;
   }
 
-  /** What is done to one webhook. */
+  /** A command that changes one webhook. */
   private abstract static class Change extends RemoteCommand {
     @Parameters(index = "0", paramLabel = "WEBHOOK", description = "Webhook name.")
     String name;
 
-    final String path() {
-      return "/v1/webhooks/" + Server.encoded(name);
-    }
-
-    final int patch(Server server, ObjectNode change) {
-      JsonNode webhook = server.patch(path(), change);
-      err().println(name + (webhook.path("paused").asBoolean() ? " is paused. Delivery will resume" : " is active. Delivery continues")
-          + " after event " + webhook.path("after") + ".");
+    final int update(Server server, UpdateWebhookRequest change) {
+      Webhook webhook = server.api().updateWebhook(name, change);
+      err().println(name + (webhook.getPaused() ? " is paused. Delivery will resume" : " is active. Delivery continues") + " after event "
+          + webhook.getAfter() + ".");
       return DONE;
     }
   }
@@ -71,12 +69,12 @@ public final class WebhooksCommand extends JsonListing {
 
     @Option(names = "--queue", paramLabel = "NAME", description = "Send only events of this queue; empty means all queues (default for a new "
         + "webhook: all).")
-    private String queue;
+    private @Nullable String queue;
 
     @Option(names = "--kinds", paramLabel = "KINDS",
         description = "Send only these event kinds, such as job_completed,job_failed; empty means all except heartbeats (the default for a new "
             + "webhook).")
-    private String kinds;
+    private @Nullable String kinds;
 
     @Option(names = "--new-secret", description = "Rotate the secret and print the new one. Deliveries are also signed with the old secret for 24 "
         + "hours.")
@@ -87,21 +85,21 @@ public final class WebhooksCommand extends JsonListing {
       if ("".equals(queue)) {
         err().println("--queue is empty, which means the events of all queues.");
       }
-      ObjectNode change = Server.JSON.createObjectNode().put("url", url).put("queue", queue).put("kinds", kinds);
-      if (!newSecret && all(server).anyMatch(each -> each.path("webhook").asText().equals(name))) {
-        return patch(server, change);
+      UpdateWebhookRequest change = new UpdateWebhookRequest().url(url).queue(queue).kinds(kinds);
+      if (!newSecret && all(server).anyMatch(each -> each.getWebhook().equals(name))) {
+        return update(server, change);
       }
       byte[] random = new byte[SECRET_BYTES];
       new SecureRandom().nextBytes(random);
       try {
-        patch(server, change.put("secret", "whsec_" + Base64.getEncoder().encodeToString(random)));
-      } catch (CallFailed failed) {
-        if (failed.mayPass()) {
+        update(server, change.secret("whsec_" + Base64.getEncoder().encodeToString(random)));
+      } catch (AgwpException failed) {
+        if (server.explain(failed).mayPass()) {
           err().println("The server may have stored a secret that was not printed: run the command again with --new-secret.");
         }
         throw failed;
       }
-      out().println(change.path("secret").asText());
+      out().println(change.getSecret());
       return DONE;
     }
   }
@@ -110,8 +108,8 @@ public final class WebhooksCommand extends JsonListing {
   static final class Pause extends Change {
     @Override
     protected int run(Server server) {
-      server.get(path());
-      return patch(server, Server.JSON.createObjectNode().put("paused", true));
+      server.api().getWebhook(name);
+      return update(server, new UpdateWebhookRequest().paused(true));
     }
   }
 
@@ -119,12 +117,12 @@ public final class WebhooksCommand extends JsonListing {
   static final class Resume extends Change {
     @Option(names = "--after", paramLabel = "SEQ", description = "Continue after this event, to replay or skip events (default: the current "
         + "position).")
-    private Long after;
+    private @Nullable Long after;
 
     @Override
     protected int run(Server server) {
-      server.get(path());
-      return patch(server, Server.JSON.createObjectNode().put("paused", false).put("after", after));
+      server.api().getWebhook(name);
+      return update(server, new UpdateWebhookRequest().paused(false).after(after));
     }
   }
 
@@ -132,7 +130,7 @@ public final class WebhooksCommand extends JsonListing {
   static final class Remove extends Change {
     @Override
     protected int run(Server server) {
-      out().println("Removed: " + Server.text(server.post(path() + "/remove", null)));
+      out().println("Removed: " + Json.line(server.api().removeWebhook(name)));
       return DONE;
     }
   }
