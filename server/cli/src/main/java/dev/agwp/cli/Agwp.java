@@ -13,6 +13,7 @@ import dev.agwp.cli.queues.WorkersCommand;
 import dev.agwp.cli.schedules.SchedulesCommand;
 import dev.agwp.cli.verify.VerifyCommand;
 import dev.agwp.cli.webhooks.WebhooksCommand;
+import dev.agwp.spec.text.LocaleCharset;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -49,7 +50,7 @@ public final class Agwp {
   }
 
   public static void runAndExit(CommandLine commandLine, String[] args) {
-    if (isUnreadable(System.getProperty("user.dir") + System.getenv("AGWP_DB"))) {
+    if (LocaleCharset.hasDamaged(System.getProperty("user.dir") + System.getenv("AGWP_DB"))) {
       // No refusal: much works all the same.
       commandLine.getErr().println("Warning: file names may be wrong, because the working directory or AGWP_DB" + IS_UNREADABLE);
     }
@@ -70,16 +71,11 @@ public final class Agwp {
   }
 
   private static void exitIfUnreadable(CommandLine commandLine, List<String> args) {
-    if (args.stream().anyMatch(Agwp::isUnreadable)) {
+    if (args.stream().anyMatch(LocaleCharset::hasDamaged)) {
       // Not quoted: it may be the URL of a database.
       commandLine.getErr().println("An argument" + IS_UNREADABLE);
       System.exit(CommandLine.ExitCode.USAGE);
     }
-  }
-
-  /** Java puts U+FFFD for bytes that are no characters in the locale's encoding, and a job would be stored so. */
-  private static boolean isUnreadable(String text) {
-    return !"UTF-8".equals(System.getProperty("sun.jnu.encoding")) && text.contains("\uFFFD");
   }
 
   /** Not to a pipe, whose reader may have had enough, as head. */

@@ -12,6 +12,7 @@ import dev.agwp.sdk.worker.process.ProcessTree;
 import dev.agwp.sdk.worker.process.RedactingStream;
 import dev.agwp.sdk.worker.process.Secrets;
 import dev.agwp.sdk.worker.process.Utf8Environment;
+import dev.agwp.spec.text.LocaleCharset;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -155,7 +156,7 @@ final class CommandHandler implements JobHandler {
     environment.keySet().removeIf(name -> name.startsWith("AGWP_"));
     environment.putAll(JobVariables.of(job));
     variables.values().forEach((name, value) -> {
-      if (!Utf8Environment.isNeededFor(value)) {
+      if (!LocaleCharset.wouldDamage(value)) {
         environment.put(name, value);
       }
     });

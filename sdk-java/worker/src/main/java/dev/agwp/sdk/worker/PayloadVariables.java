@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import dev.agwp.sdk.nullness.Nullable;
-import dev.agwp.sdk.worker.process.Utf8Environment;
+import dev.agwp.spec.text.LocaleCharset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -78,7 +78,7 @@ record PayloadVariables(Map<String, String> values, Map<String, String> omitted)
 
     String json = CommandHandler.json(payload);
     // Escapes avoid the shell of Utf8Environment, but they can make the payload too large.
-    Stream.of(Utf8Environment.isNeededFor(json) ? asciiJson(payload) : json, json).filter(text -> bytes(WHOLE_PAYLOAD, text) <= MAX_VARIABLE_BYTES)
+    Stream.of(LocaleCharset.wouldDamage(json) ? asciiJson(payload) : json, json).filter(text -> bytes(WHOLE_PAYLOAD, text) <= MAX_VARIABLE_BYTES)
         .findFirst().ifPresent(text -> values.put(WHOLE_PAYLOAD, text));
     if (!omitted.isEmpty()) {
       values.put(OMITTED_FIELDS, asManyAsFit(List.copyOf(omitted.keySet())));

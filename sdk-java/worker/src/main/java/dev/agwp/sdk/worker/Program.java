@@ -1,5 +1,6 @@
 package dev.agwp.sdk.worker;
 
+import dev.agwp.spec.text.LocaleCharset;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.Optional;
@@ -8,8 +9,6 @@ import picocli.CommandLine.ParameterException;
 
 /** How a program that runs another one reads its arguments, most of which are the other one's. */
 final class Program {
-  /** What Java puts for bytes that are no characters in the locale's encoding. */
-  private static final String UNREADABLE = "\uFFFD";
   /** EX_SOFTWARE of sysexits.h. The usual 1 would pass for the verdict of the other program. */
   private static final int UNFORESEEN = 70;
 
@@ -23,7 +22,7 @@ final class Program {
         .setExpandAtFiles(false)
         .setExitCodeExceptionMapper(failure -> UNFORESEEN)
         .setParameterExceptionHandler(Program::wrongUsage);
-    Optional<String> unreadable = unreadable(args);
+    Optional<String> unreadable = Arrays.stream(args).filter(LocaleCharset::hasDamaged).findFirst();
     if (unreadable.isPresent()) {
       program.getErr().println("'" + unreadable.get() + "' contains characters that this locale does not support; set LC_ALL=C.UTF-8.");
       return CommandLine.ExitCode.USAGE;
@@ -34,11 +33,6 @@ final class Program {
       failure.printStackTrace(program.getErr());
       return UNFORESEEN;
     }
-  }
-
-  private static Optional<String> unreadable(String... args) {
-    return "UTF-8".equals(System.getProperty("sun.jnu.encoding")) ? Optional.empty()
-        : Arrays.stream(args).filter(arg -> arg.contains(UNREADABLE)).findFirst();
   }
 
   // The whole help text would push the one line that matters off the screen.

@@ -7,7 +7,7 @@ import dev.agwp.checks.git.GitCommit;
 import dev.agwp.checks.git.SeriesTrailer;
 import dev.agwp.checks.git.Trailers;
 import dev.agwp.spec.text.InvalidInputException;
-import java.nio.charset.Charset;
+import dev.agwp.spec.text.LocaleCharset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -173,7 +173,7 @@ public final class Candidates {
 
   private static Map<String, String> author(GitCommit commit) {
     String name = format(commit, "%an");
-    if (!Charset.forName(System.getProperty("sun.jnu.encoding")).newEncoder().canEncode(name)) {
+    if (LocaleCharset.wouldDamage(name)) {
       throw new InvalidInputException(
           "The author of " + commit.abbreviated() + " has a name that this locale cannot pass to git; set LC_ALL=C.UTF-8.");
     }

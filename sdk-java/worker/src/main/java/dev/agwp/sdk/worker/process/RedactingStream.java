@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.agwp.sdk.nullness.NullMarked;
+import dev.agwp.spec.text.LocaleCharset;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -91,8 +92,8 @@ public final class RedactingStream extends OutputStream {
         patterns.add(new String(secret.getBytes(UTF_8), ISO_8859_1));
         // The secret's own characters are its bytes in ISO 8859-1, which a test report can use.
         patterns.add(secret);
-        if (!Utf8Environment.isNeededFor(secret)) {
-          patterns.add(new String(secret.getBytes(Utf8Environment.LOCALE_CHARSET), ISO_8859_1));
+        if (!LocaleCharset.wouldDamage(secret)) {
+          patterns.add(new String(secret.getBytes(LocaleCharset.OF_ENVIRONMENT), ISO_8859_1));
         }
       }
     }

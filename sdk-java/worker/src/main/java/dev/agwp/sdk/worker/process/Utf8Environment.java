@@ -1,8 +1,7 @@
 package dev.agwp.sdk.worker.process;
 
 import dev.agwp.sdk.nullness.NullMarked;
-import java.io.File;
-import java.nio.charset.Charset;
+import dev.agwp.spec.text.LocaleCharset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +14,6 @@ import java.util.stream.Collectors;
  */
 @NullMarked
 public final class Utf8Environment {
-  public static final Charset LOCALE_CHARSET =
-      Runtime.version().feature() == 17 ? Charset.defaultCharset() : Charset.forName(System.getProperty("sun.jnu.encoding"));
   /** Status 75 retries the job. The first argument is a line break, which the line itself cannot contain. */
   private static final String SCRIPT = "IFS= read -r agwp_line && eval \"$agwp_line\" || exit 75; shift; exec \"$@\"";
 
@@ -24,13 +21,8 @@ public final class Utf8Environment {
 
   /** Takes those of the variables that the locale cannot encode. */
   public Utf8Environment(Map<String, String> variables) {
-    exports = variables.entrySet().stream().filter(variable -> isNeededFor(variable.getValue()))
+    exports = variables.entrySet().stream().filter(variable -> LocaleCharset.wouldDamage(variable.getValue()))
         .map(variable -> variable.getKey() + "=" + quoted(variable.getValue())).collect(Collectors.joining(" "));
-  }
-
-  /** Whether Java would damage this value. Windows has a Unicode environment. */
-  public static boolean isNeededFor(String value) {
-    return File.separatorChar == '/' && !LOCALE_CHARSET.newEncoder().canEncode(value);
   }
 
   /** The words that precede the command; none if the locale can encode every variable. */
