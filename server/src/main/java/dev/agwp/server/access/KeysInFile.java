@@ -5,8 +5,8 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.source.JWKSetCacheRefreshEvaluator;
 import com.nimbusds.jose.jwk.source.JWKSetSource;
 import com.nimbusds.jose.proc.SecurityContext;
+import dev.agwp.spec.text.TextFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.text.ParseException;
@@ -33,7 +33,7 @@ final class KeysInFile implements JWKSetSource<SecurityContext> {
   }
 
   private JWKSet read() throws IOException, ParseException {
-    return IssuerKeys.parsed(Files.readString(file));
+    return IssuerKeys.parsed(TextFiles.read(file));
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.agwp.server.storage.RepeatedFailure;
 import dev.agwp.server.waiting.RepeatedWork;
 import dev.agwp.spec.audit.Checkpoint;
 import dev.agwp.spec.audit.CheckpointKey;
+import dev.agwp.spec.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +88,7 @@ public final class CheckpointFiles implements AutoCloseable {
 
   private static boolean isOf(HeadRow head, Path file) throws IOException {
     try {
-      return Checkpoint.parse(Files.readString(file)).origin().equals(head.checkpoint().origin());
+      return Checkpoint.parse(TextFiles.read(file)).origin().equals(head.checkpoint().origin());
     } catch (IllegalArgumentException ofSomethingElse) {
       return false;
     }
@@ -152,7 +153,7 @@ public final class CheckpointFiles implements AutoCloseable {
   /** It may be the one proof that the log was written anew, or be of the right database while this server has the wrong one. */
   private static boolean saysOtherwise(Path file, HeadRow head) throws IOException {
     try {
-      return !Checkpoint.parse(Files.readString(file)).text().equals(head.checkpoint().text());
+      return !Checkpoint.parse(TextFiles.read(file)).text().equals(head.checkpoint().text());
     } catch (IllegalArgumentException noCheckpoint) {
       return false;
     }

@@ -17,7 +17,7 @@ import org.yaml.snakeyaml.reader.UnicodeReader;
 /**
  * Reads the small files that users supply: tokens, secrets, keys and lists. A file may be a pipe.
  *
- * <p>Every failure is a {@link FileSystemException} whose message is {@code FILE: REASON}. No message quotes the content.
+ * <p>Every failure to read a file is a {@link FileSystemException} whose message is {@code FILE: REASON}. No message quotes the content.
  */
 public final class TextFiles {
   /** Keeps a wrong file from exhausting the heap. */
@@ -29,19 +29,33 @@ public final class TextFiles {
 
   /** Returns the text of a UTF-8 file, without a byte order mark. Line endings are unchanged. */
   public static String read(Path file) throws FileSystemException {
-    byte[] content = bytes(file);
-    StringWriter text = new StringWriter();
+    try {
+      return decode(bytes(file));
+    } catch (CharacterCodingException malformed) {
+      throw failure(file, NOT_UTF_8);
+    }
+  }
+
+  /** As {@link #read}, for content from another source, such as git or standard input. */
+  public static String decode(byte[] content) throws CharacterCodingException {
+    StringWriter text = new StringWriter(content.length);
     // The JDK has no reader that skips a byte order mark.
     try (UnicodeReader reader = new UnicodeReader(new ByteArrayInputStream(content))) {
       reader.transferTo(text);
+      String decoded = text.toString();
       // Unmarked UTF-16 is often valid UTF-8, with a NUL beside each character.
-      if (!Charset.forName(reader.getEncoding()).equals(StandardCharsets.UTF_8) || text.getBuffer().indexOf("\0") >= 0) {
-        throw new CharacterCodingException();
+      if (Charset.forName(reader.getEncoding()).equals(StandardCharsets.UTF_8) && decoded.indexOf(0) < 0) {
+        return decoded;
       }
-      return text.toString();
+      throw new CharacterCodingException();
     } catch (IOException malformed) {
-      throw failure(file, NOT_UTF_8);
+      throw new CharacterCodingException();
     }
+  }
+
+  /** Decodes a file that is only searched, so it may have any encoding. Malformed bytes become U+FFFD. */
+  public static String decodeLeniently(byte[] content) {
+    return new String(content, StandardCharsets.UTF_8).replaceFirst("\\A\uFEFF", "");
   }
 
   /** Returns the content of a file, for a parser that decodes it. */

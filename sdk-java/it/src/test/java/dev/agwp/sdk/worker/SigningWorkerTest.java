@@ -135,7 +135,7 @@ final class SigningWorkerTest {
     assertThat(publicHalf.output()).contains("--key", "not a PEM file with a block BEGIN PRIVATE KEY");
     Finished none = once("--key", file("none"), "--", "true");
     assertThat(none.status()).isEqualTo(2);
-    assertThat(none.output()).contains("cannot be read");
+    assertThat(none.output()).contains(": does not exist");
   }
 
   private String aJobThatRequires(AttestationPolicy policy) {

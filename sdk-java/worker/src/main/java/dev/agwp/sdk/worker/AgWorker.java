@@ -13,10 +13,10 @@ import dev.agwp.sdk.worker.check.CheckOptions;
 import dev.agwp.sdk.worker.check.CheckRunner;
 import dev.agwp.sdk.worker.git.GitCheckout;
 import dev.agwp.sdk.worker.git.GitRepository;
+import dev.agwp.spec.text.TextFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -307,9 +307,9 @@ final class AgWorker implements Callable<Integer> {
 
   private SigningKey key() {
     try {
-      return keyFile == null ? null : SigningKey.ofPem(Files.readString(keyFile));
+      return keyFile == null ? null : SigningKey.ofPem(TextFiles.read(keyFile));
     } catch (IOException unreadable) {
-      throw new ParameterException(command.commandLine(), "--key " + keyFile + " cannot be read: " + unreadable, unreadable);
+      throw new ParameterException(command.commandLine(), "--key " + unreadable.getMessage(), unreadable);
     } catch (IllegalArgumentException unusable) {
       throw new ParameterException(command.commandLine(), "--key " + keyFile + ": " + unusable.getMessage(), unusable);
     }

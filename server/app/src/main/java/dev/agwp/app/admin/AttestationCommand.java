@@ -8,9 +8,9 @@ import dev.agwp.attestation.VerificationKey;
 import dev.agwp.cli.input.TextFile;
 import dev.agwp.server.archive.Archive;
 import dev.agwp.server.archive.ArchiveLines;
+import dev.agwp.spec.text.TextFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,9 +99,9 @@ public final class AttestationCommand implements Runnable {
 
   private byte[] bytes(Path file) {
     try {
-      return Files.readAllBytes(file);
+      return TextFiles.bytes(file);
     } catch (IOException unreadable) {
-      throw new ParameterException(command.commandLine(), file + " cannot be read", unreadable);
+      throw new ParameterException(command.commandLine(), unreadable.getMessage(), unreadable);
     }
   }
 

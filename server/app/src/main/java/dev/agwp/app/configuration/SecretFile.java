@@ -1,9 +1,8 @@
 package dev.agwp.app.configuration;
 
 import dev.agwp.spec.text.InvalidInputException;
-import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
+import dev.agwp.spec.text.TextFiles;
+import java.nio.file.FileSystemException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,15 +21,15 @@ final class SecretFile {
     // The path is not quoted: a mistaken user may have put the secret itself there.
     String problem = source + " must name a file that contains the value of " + option.longestName() + ", but the file ";
     try {
-      String value = Files.readString(Path.of(path)).replaceFirst("\\A\\uFEFF", "").strip();
+      String value = TextFiles.read(Path.of(path)).strip();
       if (value.isEmpty()) {
         throw new InvalidInputException(problem + "is empty");
       }
       return new Setting(option, List.of(value), source);
-    } catch (CharacterCodingException binary) {
-      throw new InvalidInputException(problem + "is not valid UTF-8");
-    } catch (IOException | InvalidPathException unreadable) {
-      throw new InvalidInputException(problem + "does not exist or cannot be read");
+    } catch (FileSystemException unreadable) {
+      throw new InvalidInputException(problem + unreadable.getReason());
+    } catch (InvalidPathException invalid) {
+      throw new InvalidInputException(problem + "does not exist");
     }
   }
 }

@@ -115,7 +115,7 @@ final class AttestationCommandTest {
     String missing = folder.resolve("none").toString();
     for (Ran unreadable : List.of(verify(missing, "--key", key(signer)), verify(envelope, "--key", missing))) {
       assertThat(unreadable.status()).isEqualTo(2);
-      assertThat(unreadable.err()).contains(missing + " cannot be read").doesNotContain("Exception");
+      assertThat(unreadable.err()).contains(missing + ": does not exist").doesNotContain("Exception");
     }
     assertThat(here("attestation").status()).isEqualTo(2);
     assertThat(here("attestation", "verify", "--help").out()).contains("--subject", "Exit status: 0 verified");

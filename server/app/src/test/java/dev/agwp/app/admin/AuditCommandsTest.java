@@ -131,7 +131,7 @@ final class AuditCommandsTest {
 
     assertThat(here("audit").err()).contains("agwp-server audit verify");
     assertThat(here("audit", "verify", "--key", publicKey.toString()).err()).contains("specify one with --since");
-    assertThat(here("audit", "verify", "--since", folder.resolve("none").toString()).err()).contains("cannot be read");
+    assertThat(here("audit", "verify", "--since", folder.resolve("none").toString()).err()).contains("none: does not exist");
     assertThat(here("audit", "verify", "--since", text.toString()).err()).contains("a checkpoint must consist of agwp.dev/audit/<log>");
     assertThat(here("audit", "checkpoint", "--audit-key", publicKey.toString()).err()).contains("PRIVATE KEY");
     assertThat(here("serve", "--audit-checkpoints", folder.toString()).err()).contains("needs --audit-key");

@@ -163,7 +163,7 @@ final class KeyCommandTest {
     assertThat(run(database, "key", "add", "--principal", "ci", "--public-key", text).err())
         .contains("not a PEM file with a block BEGIN PUBLIC KEY");
     assertThat(run(database, "key", "add", "--principal", "ci", "--public-key", missing).err())
-        .contains(missing + " cannot be read").doesNotContain("Exception");
+        .contains(missing + ": does not exist").doesNotContain("Exception");
     assertThat(run(database, "key", "add", "--principal", "ci", "--public-key", missing).status()).isEqualTo(2);
     String der = Files.write(folder.resolve("der"), Signer.p256().key().publicHalf().der()).toString();
     assertThat(run(database, "key", "add", "--principal", "ci", "--public-key", der).err()).contains("if it is a key, convert it to PEM");

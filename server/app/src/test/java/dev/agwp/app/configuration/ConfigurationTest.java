@@ -11,6 +11,7 @@ import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -153,6 +154,15 @@ final class ConfigurationTest {
 
     assertThat(rejected.status()).isEqualTo(2);
     assertThat(rejected.err()).contains(message);
+  }
+
+  @Test
+  void secret_file_in_utf16_is_rejected_without_its_content() throws IOException {
+    Path secret = Files.writeString(folder.resolve("secret"), "postgres://u:tulip@h/d\r\n", StandardCharsets.UTF_16LE);
+
+    Ran rejected = here("serve", "--print-config", "--config=" + write("db-file: " + secret));
+
+    assertThat(rejected.err()).contains("agwp.yaml:1 must name a file", "is not UTF-8 text").doesNotContain("tulip");
   }
 
   @Test

@@ -1,12 +1,11 @@
 package dev.agwp.cli.init;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.checks.git.Git;
 import dev.agwp.spec.text.InvalidInputException;
+import dev.agwp.spec.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -82,7 +81,7 @@ final class Project {
   /** Returns the content of a file, or an empty string if the project lacks the file. */
   String text(String path) {
     try {
-      return has(path) ? new String(Files.readAllBytes(root.resolve(path)), UTF_8).replace("\uFEFF", "") : "";
+      return has(path) ? TextFiles.decodeLeniently(Files.readAllBytes(root.resolve(path))) : "";
     } catch (IOException unreadable) {
       throw new InvalidInputException("Cannot read " + path + ".");
     }

@@ -1,11 +1,8 @@
 package dev.agwp.cli.input;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
+import dev.agwp.spec.text.TextFiles;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
@@ -13,9 +10,6 @@ import picocli.CommandLine.ParameterException;
 
 /** A text file that an option names. */
 public final class TextFile {
-  private static final int MIB_MAX = 16;
-  private static final int BYTES_MAX = MIB_MAX * 1024 * 1024;
-
   private TextFile() {}
 
   /**
@@ -25,16 +19,13 @@ public final class TextFile {
    * @throws ParameterException when the file cannot be read or parsed; names the option and the file
    */
   public static <T> T read(CommandSpec command, String option, Path file, Function<String, T> parse) {
-    try (InputStream content = Files.newInputStream(file)) {
-      byte[] bytes = content.readNBytes(BYTES_MAX + 1);
-      if (bytes.length > BYTES_MAX) {
-        throw new IllegalArgumentException("is larger than " + MIB_MAX + " MiB; is it the right file?");
-      }
-      return parse.apply(StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString().replaceFirst("\\A\\uFEFF", ""));
+    try {
+      return parse.apply(TextFiles.decode(TextFiles.bytes(file)));
     } catch (CharacterCodingException binary) {
-      throw new ParameterException(command.commandLine(), option + " " + file + " is not UTF-8 text; if it is a key, convert it to PEM", binary);
-    } catch (IOException unreadable) {
-      throw new ParameterException(command.commandLine(), option + " " + file + " cannot be read", unreadable);
+      throw new ParameterException(command.commandLine(),
+          option + " " + file + ": is not UTF-8 text; save it as UTF-8, or if it is a key, convert it to PEM", binary);
+    } catch (FileSystemException unreadable) {
+      throw new ParameterException(command.commandLine(), option + " " + unreadable.getMessage(), unreadable);
     } catch (IllegalArgumentException unusable) {
       throw new ParameterException(command.commandLine(), option + " " + file + ": " + unusable.getMessage(), unusable);
     }

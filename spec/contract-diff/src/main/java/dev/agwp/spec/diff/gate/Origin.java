@@ -4,11 +4,10 @@ import dev.agwp.spec.ReferenceException;
 import dev.agwp.spec.diff.source.Git;
 import dev.agwp.spec.diff.source.GitBatch;
 import dev.agwp.spec.diff.source.Location;
+import dev.agwp.spec.text.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -27,7 +26,6 @@ record Origin(Path folder, String name) {
   private static final String STANDARD_INPUT = "-";
   /** The letter of a drive is no revision. */
   private static final Pattern OF_GIT = Pattern.compile("(?![A-Za-z]:[\\\\/])([^:]*:)(.+)");
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   /** @throws IllegalArgumentException when it cannot be read; it says why */
   String read(InputStream standardInput) {
@@ -39,12 +37,11 @@ record Origin(Path folder, String name) {
   /** As {@link #read(InputStream)}, for one of many files of the same revision. */
   String read(InputStream standardInput, GitBatch git) {
     try {
-      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes(standardInput, git))).toString();
-      return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+      return TextFiles.decode(bytes(standardInput, git));
     } catch (NoSuchFileException missing) {
       throw new IllegalArgumentException(name + ": there is no such file", missing);
     } catch (CharacterCodingException binary) {
-      throw new IllegalArgumentException(name + ": not UTF-8 text", binary);
+      throw new IllegalArgumentException(name + ": not UTF-8 text; save it as UTF-8", binary);
     } catch (IOException unreadable) {
       throw new IllegalArgumentException(name + ": cannot be read: " + unreadable.getMessage(), unreadable);
     }

@@ -2,7 +2,7 @@ package dev.agwp.spec.diff.gate;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.spec.Trees;
-import java.nio.charset.StandardCharsets;
+import dev.agwp.spec.text.TextFiles;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -14,7 +14,7 @@ record RootDocument(String path, String text, String title, String version) {
 
   /** Empty for a fragment or any other file. A malformed document counts, so that its error is reported. */
   static Optional<RootDocument> of(String path, byte[] content) {
-    String text = new String(content, StandardCharsets.UTF_8).replaceFirst("^\uFEFF", "");
+    String text = TextFiles.decodeLeniently(content);
     if (!text.contains("openapi") && !text.contains("swagger")) {
       return Optional.empty();
     }
