@@ -7,7 +7,6 @@ import dev.agwp.checks.file.ChecksSource;
 import dev.agwp.checks.file.CommitInputs;
 import dev.agwp.checks.file.RequiredChecks;
 import dev.agwp.checks.git.CommitContext;
-import dev.agwp.checks.git.Git;
 import dev.agwp.checks.git.GitCommit;
 import dev.agwp.checks.verify.ProofNotes;
 import dev.agwp.checks.verify.Verifier;
@@ -20,6 +19,7 @@ import dev.agwp.cli.gate.SupersedeOptions;
 import dev.agwp.cli.gate.report.CommitResult;
 import dev.agwp.cli.gate.report.GateDisplay;
 import dev.agwp.cli.gate.report.GateResult;
+import dev.agwp.spec.git.GitResult;
 import dev.agwp.spec.text.InvalidInputException;
 import java.time.Duration;
 import java.util.List;
@@ -136,7 +136,7 @@ final class Landing {
       Optional<LandResult> rejection = gate(checks, candidate);
       return rejection.isPresent() ? rejection : push(tip, candidate);
     } finally {
-      Git.Result removed = target.remote().push(":" + ref, "--no-verify");
+      GitResult removed = target.remote().push(":" + ref, "--no-verify");
       if (!removed.succeeded()) {
         messages.message("Warning: the remote may still have the temporary ref " + ref + ": " + removed.errors());
       }

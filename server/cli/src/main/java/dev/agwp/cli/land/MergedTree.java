@@ -2,6 +2,7 @@ package dev.agwp.cli.land;
 
 import dev.agwp.checks.git.Git;
 import dev.agwp.checks.git.GitCommit;
+import dev.agwp.spec.git.GitResult;
 import dev.agwp.spec.text.InvalidInputException;
 import java.util.List;
 
@@ -16,7 +17,7 @@ record MergedTree(String tree, List<String> conflicts, boolean clean) {
   private static final int USAGE_STATUS = 129;
 
   static MergedTree of(GitCommit ours, GitCommit theirs) {
-    Git.Result merged = Git.run("merge-tree", "--write-tree", "--name-only", "--no-messages", "-z", ours.id(), theirs.id());
+    GitResult merged = Git.run("merge-tree", "--write-tree", "--name-only", "--no-messages", "-z", ours.id(), theirs.id());
     if (!merged.succeeded() && (merged.status() != CONFLICT_STATUS || merged.text().isEmpty())) {
       throw new InvalidInputException(merged.status() == USAGE_STATUS ? "agwp land needs git 2.38 or later."
           : "Cannot merge: " + merged.errors() + ". " + Candidates.SHALLOW_HINT);

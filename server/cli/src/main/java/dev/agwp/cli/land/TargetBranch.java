@@ -1,8 +1,8 @@
 package dev.agwp.cli.land;
 
-import dev.agwp.checks.git.Git;
 import dev.agwp.checks.git.GitCommit;
 import dev.agwp.checks.git.GitRemote;
+import dev.agwp.spec.git.GitResult;
 import dev.agwp.spec.text.InvalidInputException;
 
 /** The branch on a remote that changes land on. */
@@ -24,7 +24,7 @@ public record TargetBranch(GitRemote remote, String name) {
    */
   public boolean advance(GitCommit expected, GitCommit candidate) {
     // The pre-push hook has run for the candidate's temporary ref.
-    Git.Result pushed = remote.push(candidate.id() + ":" + ref(), "--no-verify", "--force-with-lease=" + ref() + ":" + expected.id());
+    GitResult pushed = remote.push(candidate.id() + ":" + ref(), "--no-verify", "--force-with-lease=" + ref() + ":" + expected.id());
     if (pushed.succeeded()) {
       return true;
     }

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import dev.agwp.checks.git.Git;
 import dev.agwp.checks.git.GitCommit;
 import dev.agwp.checks.run.RunSpec;
+import dev.agwp.spec.git.GitResult;
 import dev.agwp.spec.text.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ final class CheckoutCoverage {
     if (undecided("submodules").isEmpty() && undecided("lfs").isEmpty()) {
       return;
     }
-    Git.Result listing = git(Map.of(), "", "ls-tree", "-r", "-z", "--full-tree", commit.id());
+    GitResult listing = git(Map.of(), "", "ls-tree", "-r", "-z", "--full-tree", commit.id());
     if (!listing.succeeded()) {
       throw new InvalidInputException("Cannot detect submodules and Git LFS files, because commit " + commit.abbreviated()
           + " is not in this repository. Fetch the commit, or set checkout in each check, such as checkout: [no-submodules, no-lfs].");
@@ -89,7 +90,7 @@ final class CheckoutCoverage {
     }
   }
 
-  private Git.Result git(Map<String, String> variables, String input, String... arguments) {
+  private GitResult git(Map<String, String> variables, String input, String... arguments) {
     return Git.run(variables, input.getBytes(UTF_8),
         Stream.concat(Stream.of("-C", directory.toString()), Stream.of(arguments)).toArray(String[]::new));
   }

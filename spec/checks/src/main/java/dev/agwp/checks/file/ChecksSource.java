@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.agwp.checks.git.Git;
 import dev.agwp.checks.git.GitCommit;
+import dev.agwp.spec.git.GitResult;
 import dev.agwp.spec.text.InvalidInputException;
 import java.io.File;
 import java.io.FileInputStream;
@@ -98,7 +99,7 @@ public record ChecksSource(ChecksFile file, String description, boolean isOwn, L
 
   /** Git prefers a tag to a branch of the same name, and anyone who can push a tag could then replace the checks. */
   static Optional<String> resolve(String revision) {
-    Git.Result found = Git.run(Map.of("LC_ALL", "C"), new byte[0], "-c", "core.warnAmbiguousRefs=true", "rev-parse", "--verify", "--end-of-options",
+    GitResult found = Git.run(Map.of("LC_ALL", "C"), new byte[0], "-c", "core.warnAmbiguousRefs=true", "rev-parse", "--verify", "--end-of-options",
         revision);
     if (found.succeeded() && found.errors().contains("ambiguous")) {
       throw new InvalidInputException("The revision " + revision + " is ambiguous; specify a full name, such as refs/heads/main.");
@@ -130,6 +131,6 @@ public record ChecksSource(ChecksFile file, String description, boolean isOwn, L
   }
 
   private static Optional<byte[]> blob(String revision, String path) {
-    return Optional.of(Git.run("cat-file", "blob", "--end-of-options", revision + ":" + path)).filter(Git.Result::succeeded).map(Git.Result::output);
+    return Optional.of(Git.run("cat-file", "blob", "--end-of-options", revision + ":" + path)).filter(GitResult::succeeded).map(GitResult::output);
   }
 }

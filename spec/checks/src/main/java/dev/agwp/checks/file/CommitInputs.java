@@ -4,6 +4,7 @@ import dev.agwp.checks.git.Git;
 import dev.agwp.checks.git.GitCommit;
 import dev.agwp.checks.run.GitTree;
 import dev.agwp.checks.run.InputDigest;
+import dev.agwp.spec.git.GitResult;
 import dev.agwp.spec.text.InvalidInputException;
 import java.util.HashMap;
 import java.util.List;
@@ -59,7 +60,7 @@ public final class CommitInputs implements InputDigests {
     }
     if (!listed) {
       listed = true;
-      tree = Optional.of(Git.run(Stream.concat(GitTree.LIST.stream(), Stream.of(commit.id())).toArray(String[]::new))).filter(Git.Result::succeeded)
+      tree = Optional.of(Git.run(Stream.concat(GitTree.LIST.stream(), Stream.of(commit.id())).toArray(String[]::new))).filter(GitResult::succeeded)
           .map(listing -> GitTree.parse(listing.output()));
     }
     return tree.map(all -> selections.computeIfAbsent(check.files().inputs(), all::select));

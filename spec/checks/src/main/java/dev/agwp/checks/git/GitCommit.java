@@ -1,5 +1,6 @@
 package dev.agwp.checks.git;
 
+import dev.agwp.spec.git.GitResult;
 import dev.agwp.spec.text.InvalidInputException;
 import java.util.List;
 import java.util.Locale;
@@ -34,7 +35,7 @@ public record GitCommit(String id) {
   }
 
   private static String revParse(String revision) {
-    Git.Result found = Git.run("rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}");
+    GitResult found = Git.run("rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}");
     if (!found.succeeded() && revision.matches("\\p{XDigit}{4,}")) {
       rejectIfAmbiguous(revision);
     }

@@ -1,5 +1,6 @@
 package dev.agwp.checks.git;
 
+import dev.agwp.spec.git.GitResult;
 import dev.agwp.spec.text.InvalidInputException;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +20,7 @@ public record GitRemote(String name) {
   public Optional<GitCommit> fetch(String ref) {
     // Unlike FETCH_HEAD or a remote-tracking branch, no concurrent command writes this ref.
     try (TemporaryRef local = new TemporaryRef("refs/agwp/fetched/")) {
-      Git.Result fetched = Git.run(Map.of("LC_ALL", "C"), new byte[0], "fetch", "--quiet", "--no-tags", "--no-write-fetch-head", "--refmap=",
+      GitResult fetched = Git.run(Map.of("LC_ALL", "C"), new byte[0], "fetch", "--quiet", "--no-tags", "--no-write-fetch-head", "--refmap=",
           "--no-recurse-submodules", "--no-auto-gc", "--", name, ref + ":" + local.name());
       if (!fetched.succeeded() && fetched.errors().contains("couldn't find remote ref")) {
         return Optional.empty();
@@ -30,7 +31,7 @@ public record GitRemote(String name) {
   }
 
   /** Pushes one refspec. */
-  public Git.Result push(String refspec, String... options) {
+  public GitResult push(String refspec, String... options) {
     return Git.run(
         Stream.of(Stream.of("push", "--quiet", "--no-follow-tags", "--recurse-submodules=no"), Stream.of(options), Stream.of("--", name, refspec))
             .flatMap(arguments -> arguments).toArray(String[]::new));

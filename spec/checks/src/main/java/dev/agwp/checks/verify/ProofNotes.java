@@ -9,6 +9,7 @@ import dev.agwp.checks.git.Git;
 import dev.agwp.checks.git.GitCommit;
 import dev.agwp.checks.git.GitRemote;
 import dev.agwp.checks.git.TemporaryRef;
+import dev.agwp.spec.git.GitResult;
 import dev.agwp.spec.text.InvalidInputException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -103,14 +104,14 @@ public final class ProofNotes {
 
   /** Changes a private copy and stores it with compare-and-swap, because {@code git notes} overwrites what a concurrent writer has added. */
   private static GitCommit update(Supplier<Optional<GitCommit>> read, Consumer<String> change,
-      BiFunction<Optional<GitCommit>, GitCommit, Git.Result> store) {
+      BiFunction<Optional<GitCommit>, GitCommit, GitResult> store) {
     Optional<GitCommit> old = read.get();
     for (int tries = 1, unexplained = 0;; tries++) {
       try (TemporaryRef copy = new TemporaryRef(REF + "-")) {
         old.ifPresent(commit -> Git.run("update-ref", copy.name(), commit.id()).orThrow("copy the notes"));
         change.accept(copy.name());
         GitCommit updated = GitCommit.resolve(copy.name());
-        Git.Result stored = store.apply(old, updated);
+        GitResult stored = store.apply(old, updated);
         if (stored.succeeded()) {
           return updated;
         }

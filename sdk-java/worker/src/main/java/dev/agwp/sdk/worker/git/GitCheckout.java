@@ -81,7 +81,7 @@ public final class GitCheckout {
    * @throws IOException with git's output, in which credentials are masked, as its message
    */
   public List<String> checkOut(String commit, Path directory) throws IOException, InterruptedException {
-    Git git = init(commit, directory, List.of(), Map.of());
+    CheckoutGit git = init(commit, directory, List.of(), Map.of());
     fetchAlone(git, repository.location(), commit);
     detach(git, commit);
     return describe(lfsPointers(git, directory)).map(files -> "the checkout has Git LFS pointers instead of the content of " + files
@@ -96,7 +96,8 @@ public final class GitCheckout {
    */
   public Result checkOut(String commit, Path directory, List<String> parts) throws IOException, InterruptedException {
     // A relative hooks directory in the user's configuration would run the commit's code outside the sandbox.
-    Git git = init(commit, directory, List.of("-c", "core.hooksPath=" + directory.resolve(".git/no-hooks")), Map.of("GIT_LFS_SKIP_SMUDGE", "1"));
+    CheckoutGit git = init(commit, directory, List.of("-c", "core.hooksPath=" + directory.resolve(".git/no-hooks")),
+        Map.of("GIT_LFS_SKIP_SMUDGE", "1"));
     try {
       if (parts.contains("history")) {
         git.run("fetch", "--quiet", "--tags", "origin", "+refs/heads/*:refs/remotes/origin/*");
@@ -119,7 +120,7 @@ public final class GitCheckout {
    * @throws IllegalArgumentException if an input matches no file
    */
   public Result checkOutInputs(String commit, Path directory, List<String> inputs, Path scratch) throws IOException, InterruptedException {
-    Git git = init(commit, scratch, List.of("-c", "core.hooksPath=" + scratch.resolve("no-hooks"), "-c", "core.symlinks=true"), Map.of());
+    CheckoutGit git = init(commit, scratch, List.of("-c", "core.hooksPath=" + scratch.resolve("no-hooks"), "-c", "core.symlinks=true"), Map.of());
     try {
       fetchAlone(git, "origin", commit);
       if (!git.run("cat-file", "-t", commit).endsWith("commit")) {
@@ -152,7 +153,7 @@ public final class GitCheckout {
         ? new CommitNotFoundException(repository.publicLocation() + " does not have commit " + commit, failure) : failure;
   }
 
-  private List<String> fetchContent(Git git, Path directory, List<String> parts) throws IOException, InterruptedException {
+  private List<String> fetchContent(CheckoutGit git, Path directory, List<String> parts) throws IOException, InterruptedException {
     List<String> warnings = new ArrayList<>();
     if (parts.contains("submodules")) {
       copyLocalSubmodules(git, directory);
@@ -176,7 +177,7 @@ public final class GitCheckout {
   }
 
   /** A local repository's own clones also work offline, with unpushed commits, and for URLs that are relative to the repository's remote. */
-  private void copyLocalSubmodules(Git git, Path directory) throws IOException, InterruptedException {
+  private void copyLocalSubmodules(CheckoutGit git, Path directory) throws IOException, InterruptedException {
     for (Submodule submodule : Submodule.list(git)) {
       Optional<GitRepository> clone = submodule.name().flatMap(repository::submoduleClone);
       if (clone.isPresent() && git.succeeds("--git-dir=" + clone.get().location(), "cat-file", "-e", submodule.commit())) {
@@ -185,16 +186,17 @@ public final class GitCheckout {
     }
   }
 
-  private Git init(String commit, Path directory, List<String> options, Map<String, String> variables) throws IOException, InterruptedException {
+  private CheckoutGit init(String commit, Path directory, List<String> options, Map<String, String> variables)
+      throws IOException, InterruptedException {
     Map<String, String> all = new HashMap<>(variables);
     all.put("GIT_DEFAULT_HASH", commit.length() == SHA1_HEX_DIGITS ? "sha1" : "sha256");
-    Git git = new Git(repository, killGrace, directory, options, all);
+    CheckoutGit git = new CheckoutGit(repository, killGrace, directory, options, all);
     git.run("init", "--quiet");
     git.run("remote", "add", "--", "origin", repository.publicLocation());
     return git;
   }
 
-  private static void fetchAlone(Git git, String remote, String commit) throws IOException, InterruptedException {
+  private static void fetchAlone(CheckoutGit git, String remote, String commit) throws IOException, InterruptedException {
     try {
       git.run("fetch", "--quiet", "--no-tags", "--depth=1", "--", remote, commit);
     } catch (IOException failure) {
@@ -205,7 +207,7 @@ public final class GitCheckout {
     }
   }
 
-  private static void detach(Git git, String commit) throws IOException, InterruptedException {
+  private static void detach(CheckoutGit git, String commit) throws IOException, InterruptedException {
     git.run("checkout", "--quiet", "--detach", commit, "--");
     // Git also accepts the ID of an annotated tag.
     String head = git.resolve("HEAD");
@@ -215,7 +217,7 @@ public final class GitCheckout {
   }
 
   /** Git leaves pointer files in place, without an error, unless git-lfs is installed and configured as a filter. */
-  private static List<String> lfsPointers(Git git, Path directory) throws IOException, InterruptedException {
+  private static List<String> lfsPointers(CheckoutGit git, Path directory) throws IOException, InterruptedException {
     return lfsPointers(git.list("ls-files", "-z", "--", ":(attr:filter=lfs)"), directory);
   }
 

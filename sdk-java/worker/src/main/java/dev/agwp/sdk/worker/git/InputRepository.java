@@ -30,9 +30,9 @@ final class InputRepository {
    * @param source runs in {@code scratch}, and has the inputs in its index
    * @param directory an empty directory for the new repository
    */
-  static void create(GitRepository repository, Duration killGrace, Git source, Path scratch, Path directory)
+  static void create(GitRepository repository, Duration killGrace, CheckoutGit source, Path scratch, Path directory)
       throws IOException, InterruptedException {
-    Git git = new Git(repository, killGrace, directory, OPTIONS, Map.of("GIT_DEFAULT_HASH", source.resolve("--show-object-format"),
+    CheckoutGit git = new CheckoutGit(repository, killGrace, directory, OPTIONS, Map.of("GIT_DEFAULT_HASH", source.resolve("--show-object-format"),
         "GIT_CONFIG_GLOBAL", "/dev/null", "GIT_CONFIG_NOSYSTEM", "1", "GIT_ATTR_NOSYSTEM", "1"));
     git.run("init", "--quiet", "--template=");
     Path content = Files.writeString(scratch.resolve("commit"), COMMIT.formatted(objectId(source, "write-tree")));
@@ -44,7 +44,7 @@ final class InputRepository {
     git.run("checkout-index", "--all", "--index");
   }
 
-  private static String objectId(Git git, String... arguments) throws IOException, InterruptedException {
+  private static String objectId(CheckoutGit git, String... arguments) throws IOException, InterruptedException {
     return String.join("", git.list(arguments)).strip();
   }
 }

@@ -17,7 +17,7 @@ record Submodule(String path, String commit, Optional<String> name) {
   private static final Pattern INDEX_ENTRY = Pattern.compile("160000 (?<commit>\\w+) \\d\t(?<path>.+)", Pattern.DOTALL);
   private static final Pattern PATH_SETTING = Pattern.compile("submodule\\.(?<name>.+)\\.path\n(?<path>.+)");
 
-  static List<Submodule> list(Git git) throws IOException, InterruptedException {
+  static List<Submodule> list(CheckoutGit git) throws IOException, InterruptedException {
     Map<String, String> names = new HashMap<>();
     if (git.succeeds("config", "--blob=HEAD:.gitmodules", "--list")) {
       git.list("config", "--blob=HEAD:.gitmodules", "--list", "-z").stream().map(PATH_SETTING::matcher).filter(Matcher::matches)

@@ -99,6 +99,10 @@ public final class ProcessTree implements AutoCloseable {
     return process.toHandle();
   }
 
+  public Process process() {
+    return process;
+  }
+
   public OutputStream stdin() {
     return process.getOutputStream();
   }

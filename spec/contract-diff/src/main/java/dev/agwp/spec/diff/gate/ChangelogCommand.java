@@ -2,7 +2,7 @@ package dev.agwp.spec.diff.gate;
 
 import dev.agwp.spec.diff.report.Explanation;
 import dev.agwp.spec.diff.report.MarkdownReport;
-import dev.agwp.spec.diff.source.Git;
+import dev.agwp.spec.diff.source.GitRevisions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -70,7 +70,7 @@ final class ChangelogCommand implements Callable<Integer> {
 
   private void history(String file) throws IOException {
     Input working = read(file);
-    if (Git.isShallow(folder)) {
+    if (GitRevisions.isShallow(folder)) {
       throw new IllegalArgumentException("this is a shallow clone: run git fetch --unshallow --tags");
     }
     for (Revision revision : tags == null ? commits(file) : tagged(file)) {
@@ -105,14 +105,14 @@ final class ChangelogCommand implements Callable<Integer> {
 
   /** Oldest first, each with the path that the file had then. */
   private List<Revision> commits(String file) throws IOException {
-    List<String> log = Git.lines(folder, "-c", "core.quotePath=false", "-c", "diff.relative=false", "log", "--first-parent", "-m", "--follow",
-        "--root", "--no-show-signature", "--encoding=UTF-8", "--name-only", "--format=%H %cs", "--", file);
+    List<String> log = GitRevisions.lines(folder, "-c", "core.quotePath=false", "-c", "diff.relative=false", "log", "--first-parent", "-m",
+        "--follow", "--root", "--no-show-signature", "--encoding=UTF-8", "--name-only", "--format=%H %cs", "--", file);
     return IntStream.iterate(log.size() - 2, i -> i >= 0, i -> i - 2).mapToObj(i -> Revision.of(log.get(i), log.get(i + 1))).toList();
   }
 
   private List<Revision> tagged(String file) throws IOException {
     String path = "./" + folder.toAbsolutePath().relativize(folder.resolve(file).toAbsolutePath());
-    return Git.lines(folder, "-c", "versionsort.suffix=-", "tag", "--no-column", "--merged", "HEAD", "--sort=version:refname",
+    return GitRevisions.lines(folder, "-c", "versionsort.suffix=-", "tag", "--no-column", "--merged", "HEAD", "--sort=version:refname",
         "--format=%(refname:short) %(creatordate:short)", "--list", "--", tags).stream().map(tag -> Revision.of(tag, path)).toList();
   }
 

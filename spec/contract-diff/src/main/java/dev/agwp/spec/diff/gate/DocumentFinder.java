@@ -1,9 +1,9 @@
 package dev.agwp.spec.diff.gate;
 
 import dev.agwp.spec.diff.report.DocumentResult.Status;
-import dev.agwp.spec.diff.source.Git;
 import dev.agwp.spec.diff.source.GitBatch;
 import dev.agwp.spec.diff.source.GitFiles;
+import dev.agwp.spec.diff.source.GitRevisions;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,8 +38,8 @@ final class DocumentFinder {
     this.base = base;
     this.git = git;
     try {
-      baseFiles = Git.revisionFiles(directory, base);
-      files.addAll(Git.workingFiles(directory));
+      baseFiles = GitRevisions.revisionFiles(directory, base);
+      files.addAll(GitRevisions.workingFiles(directory));
     } catch (IOException failed) {
       throw new IOException("--base " + base + ": " + failed.getMessage(), failed);
     }
@@ -89,7 +89,7 @@ final class DocumentFinder {
   /** A document that the job generates would be new in every run, and so would never be compared. */
   private void requireNewDocumentsTracked(List<Selected> selected) {
     List<String> untracked = selected.stream().filter(document -> document.status() == Status.added).map(Selected::path)
-        .filter(path -> !Git.has(directory, ":./" + path)).toList();
+        .filter(path -> !GitRevisions.has(directory, ":./" + path)).toList();
     if (!untracked.isEmpty()) {
       throw new IllegalArgumentException("git does not track " + String.join(", ", untracked) + ", so there is no earlier version. Add a new "
           + "document with git add. Commit a generated document, or generate both versions and pass them as BEFORE AFTER.");

@@ -1,8 +1,8 @@
 package dev.agwp.spec.diff.gate;
 
 import dev.agwp.spec.ReferenceException;
-import dev.agwp.spec.diff.source.Git;
 import dev.agwp.spec.diff.source.GitBatch;
+import dev.agwp.spec.diff.source.GitRevisions;
 import dev.agwp.spec.diff.source.Location;
 import dev.agwp.spec.text.TextFiles;
 import java.io.IOException;
@@ -73,7 +73,7 @@ record Origin(Path folder, String name) {
     if (isOfGit()) {
       return git.file(name);
     }
-    if (namesRevision() && Git.has(folder, name)) {
+    if (namesRevision() && GitRevisions.has(folder, name)) {
       // A pull request could bring its own base.
       throw new IOException("this is both a git revision and a file name; remove the file, or prefix the name with ./");
     }
@@ -90,7 +90,7 @@ record Origin(Path folder, String name) {
 
   /** Whether this is a file of a revision or of the index. */
   boolean isInGit() {
-    return isOfGit() || Git.has(folder, ":./" + folder.toAbsolutePath().relativize(file().toAbsolutePath()));
+    return isOfGit() || GitRevisions.has(folder, ":./" + folder.toAbsolutePath().relativize(file().toAbsolutePath()));
   }
 
   boolean isOfGit() {

@@ -21,7 +21,7 @@ public final class GitBatch implements AutoCloseable {
   public byte[] file(String revisionAndPath) throws IOException {
     if (!revisionAndPath.contains("\n")) {
       if (process.isEmpty()) {
-        process = Optional.of(Git.batch(directory, revisionAndPath));
+        process = Optional.of(GitRevisions.batch(directory, revisionAndPath));
       }
       try {
         return request(process.get(), revisionAndPath);
@@ -30,7 +30,7 @@ public final class GitBatch implements AutoCloseable {
       }
     }
     // A separate call reports the cause of a failure.
-    return Git.file(directory, revisionAndPath);
+    return GitRevisions.file(directory, revisionAndPath);
   }
 
   private static byte[] request(Process git, String revisionAndPath) throws IOException {

@@ -2,7 +2,7 @@ package dev.agwp.spec.diff.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.agwp.spec.diff.source.Git;
+import dev.agwp.spec.diff.source.GitRevisions;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -106,9 +106,9 @@ final class DanglingReferenceTest {
   void names_the_revision() throws IOException {
     files.writeBoth("api.yaml", OPENAPI.formatted("$ref: 'parts/book.yaml#/Book'"));
     files.write("old/parts/book.yaml", "Book:\n  $ref: '#/No'");
-    Git.lines(files.directory(), "init", "--quiet");
-    Git.lines(files.directory(), "add", ".");
-    String tree = Git.lines(files.directory(), "write-tree").get(0);
+    GitRevisions.lines(files.directory(), "init", "--quiet");
+    GitRevisions.lines(files.directory(), "add", ".");
+    String tree = GitRevisions.lines(files.directory(), "write-tree").get(0);
 
     assertError(Run.in(files.directory(), "new/api.yaml", tree + ":old/api.yaml"), tree + ":old/parts/book.yaml:2: the reference #/No points to a "
         + "target that does not exist");

@@ -3,7 +3,7 @@ package dev.agwp.spec.diff.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.spec.diff.report.Format;
-import dev.agwp.spec.diff.source.Git;
+import dev.agwp.spec.diff.source.GitRevisions;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -100,16 +100,16 @@ final class InvalidBaseTest {
     files.write("new/book.yaml", "type: object");
     assertThat(Run.in(files.directory(), base, "--documents=new/api.yaml").status()).isEqualTo(2);
 
-    Git.lines(files.directory(), "add", ".");
+    GitRevisions.lines(files.directory(), "add", ".");
     assertThat(Run.in(files.directory(), base, "--documents=new/api.yaml").output()).contains(NOTHING_COMPARED, "Passed");
   }
 
   /** Returns the option for a revision in which the document has this text. */
   private String baseWith(String text) throws IOException {
     files.write("new/api.yaml", text);
-    Git.lines(files.directory(), "init", "--quiet");
-    Git.lines(files.directory(), "add", ".");
-    return "--base=" + Git.lines(files.directory(), "write-tree").get(0);
+    GitRevisions.lines(files.directory(), "init", "--quiet");
+    GitRevisions.lines(files.directory(), "add", ".");
+    return "--base=" + GitRevisions.lines(files.directory(), "write-tree").get(0);
   }
 
   private Run run(String option) {

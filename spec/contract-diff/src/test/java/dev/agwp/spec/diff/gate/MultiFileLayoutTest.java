@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.spec.Trees;
-import dev.agwp.spec.diff.source.Git;
+import dev.agwp.spec.diff.source.GitRevisions;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -171,9 +171,9 @@ final class MultiFileLayoutTest {
     files.write("api.yaml", ACCEPTS.formatted("{example: {$ref: missing.json}, description: {$ref: empty.md}, items: {$ref: 'a b/Title.yaml'}}"));
     files.write("empty.md", "");
     files.write("a b/Title.yaml", "{description: Größe, maxLength: 9}");
-    Git.lines(repository, "init", "--quiet");
-    Git.lines(repository, "add", ".");
-    String tree = Git.lines(repository, "write-tree").get(0);
+    GitRevisions.lines(repository, "init", "--quiet");
+    GitRevisions.lines(repository, "add", ".");
+    String tree = GitRevisions.lines(repository, "write-tree").get(0);
     files.write("a b/Title.yaml", "{description: Größe, maxLength: 5}");
 
     assertThat(Run.in(repository, tree + ":api.yaml", ":api.yaml").status()).isZero();

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.agwp.spec.diff.gate.ContractDiffCommand;
 import dev.agwp.spec.diff.gate.Run;
-import dev.agwp.spec.diff.source.Git;
+import dev.agwp.spec.diff.source.GitRevisions;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.io.ByteArrayInputStream;
@@ -129,7 +129,7 @@ final class GateInCiTest {
     assumeTrue(Command.isInstalled("git") || Command.inCi(), "git is not installed");
     git("init", "-q", "-b", "main");
     commit();
-    String base = Git.lines(folder, "rev-parse", "--short", "HEAD").get(0);
+    String base = GitRevisions.lines(folder, "rev-parse", "--short", "HEAD").get(0);
     tighten();
     commit();
     git("tag", base);

@@ -5,7 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.agwp.sdk.worker.process.OutputTail;
 import dev.agwp.sdk.worker.process.ProcessTree;
 import dev.agwp.sdk.worker.process.RedactingStream;
-import java.io.ByteArrayOutputStream;
+import dev.agwp.spec.git.GitProcess;
+import dev.agwp.spec.git.GitResult;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -17,8 +18,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Runs git in one checkout, with the repository's credentials and without prompts. */
-final class Git {
-  private static final long READ_TO_END_MS = 5_000;
+final class CheckoutGit {
   /** Credential helpers and ssh-agent still work. SSH_ASKPASS keeps ssh away from the terminal where setsid is not installed. */
   private static final Map<String, String> NO_PROMPTS = Map.of("GIT_TERMINAL_PROMPT", "0", "GIT_ASKPASS", "", "GCM_INTERACTIVE", "never",
       "SSH_ASKPASS", "false", "SSH_ASKPASS_REQUIRE", "force");
@@ -29,7 +29,7 @@ final class Git {
   private final List<String> options;
   private final Map<String, String> variables;
 
-  Git(GitRepository repository, Duration killGrace, Path directory, List<String> options, Map<String, String> variables) {
+  CheckoutGit(GitRepository repository, Duration killGrace, Path directory, List<String> options, Map<String, String> variables) {
     this.repository = repository;
     this.killGrace = killGrace;
     this.directory = directory;
@@ -48,17 +48,20 @@ final class Git {
   }
 
   String run(ProcessBuilder.Redirect input, String... arguments) throws IOException, InterruptedException {
+    GitResult result = run(process -> prepare(process.redirectInput(input)), arguments);
     OutputTail output = new OutputTail();
     // Masked before it is truncated, which could split a secret.
-    int status = run(new RedactingStream(repository::secrets, List.of(output)), process -> prepare(process.redirectInput(input)), arguments);
-    if (status != 0) {
-      throw new IOException("git " + arguments[0] + " exited with status " + status + "\n" + output.text());
+    try (OutputStream masked = new RedactingStream(repository::secrets, List.of(output))) {
+      masked.write(result.output());
+    }
+    if (!result.succeeded()) {
+      throw new IOException("git " + arguments[0] + " exited with status " + result.status() + "\n" + output.text());
     }
     return output.text();
   }
 
   boolean succeeds(String... arguments) throws IOException, InterruptedException {
-    return run(OutputStream.nullOutputStream(), this::prepare, arguments) == 0;
+    return run(this::prepare, arguments).succeeded();
   }
 
   /** Returns the NUL-terminated items that git prints. */
@@ -68,30 +71,29 @@ final class Git {
 
   /** Returns git's standard output. */
   byte[] output(String... arguments) throws IOException, InterruptedException {
-    ByteArrayOutputStream output = new ByteArrayOutputStream();
-    int status = run(output, process -> prepare(process.redirectErrorStream(false).redirectError(ProcessBuilder.Redirect.DISCARD)), arguments);
-    if (status != 0) {
-      throw new IOException("git " + arguments[0] + " exited with status " + status);
+    GitResult result = run(process -> prepare(process.redirectErrorStream(false)), arguments);
+    if (!result.succeeded()) {
+      throw new IOException("git " + arguments[0] + " exited with status " + result.status());
     }
-    return output.toByteArray();
+    return result.output();
   }
 
-  private int run(OutputStream output, Consumer<ProcessBuilder> prepare, String... arguments) throws IOException, InterruptedException {
+  private GitResult run(Consumer<ProcessBuilder> prepare, String... arguments) throws IOException, InterruptedException {
     // Replacement objects would change the commit's content. Unlike GIT_NO_REPLACE_OBJECTS, the setting also applies to submodules.
     List<String> command = new ArrayList<>(List.of("git", "-c", "gc.auto=0", "-c", "core.useReplaceRefs=false"));
     command.addAll(repository.credentialOptions());
     command.addAll(options);
     command.addAll(List.of(arguments));
-    Thread reader;
-    int status;
-    try (ProcessTree process = ProcessTree.start(List.of(), command, killGrace, prepare)) {
-      process.stdin().close();
-      reader = process.outputReader(output);
-      reader.start();
-      status = process.waitFor();
+    try (ProcessTree tree = ProcessTree.start(List.of(), command, killGrace, prepare)) {
+      GitResult result = GitProcess.await(tree.process(), new byte[0], GitProcess.TIMEOUT, Duration.ZERO, tree::close);
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      if (result.status() < 0) {
+        throw new IOException(result.errors());
+      }
+      return result;
     }
-    reader.join(READ_TO_END_MS);
-    return status;
   }
 
   private void prepare(ProcessBuilder process) {

@@ -1,7 +1,8 @@
 package dev.agwp.spec.diff.source;
 
+import dev.agwp.spec.git.GitProcess;
+import dev.agwp.spec.git.GitResult;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Asks the git of the machine. */
-public final class Git {
+/** Reads the files and the history of a git repository. */
+public final class GitRevisions {
   /** What a short name can stand for, as in gitrevisions(7). */
   private static final List<String> LONG_NAMES = List.of("refs/%s", "refs/tags/%s", "refs/heads/%s", "refs/remotes/%s", "refs/remotes/%s/HEAD");
   private static final String NAME_AND_COMMIT = "--format=%(refname) %(if)%(*objectname)%(then)%(*objectname)%(else)%(objectname)%(end)";
@@ -23,7 +24,7 @@ public final class Git {
   private static final String GIT_DIR = "GIT_DIR";
   private static final String REGULAR_FILE_MODE = "100";
 
-  private Git() {}
+  private GitRevisions() {}
 
   /**
    * A file of a revision, by way of symbolic links as in a checkout; git follows none in the index.
@@ -125,10 +126,7 @@ public final class Git {
   }
 
   private static ProcessBuilder command(Path folder, String... arguments) {
-    ProcessBuilder git = new ProcessBuilder(Stream.concat(Stream.of("git"), Stream.of(arguments)).toList());
-    // Replacement objects would show other content than the revision has.
-    git.environment().put("GIT_NO_REPLACE_OBJECTS", "1");
-    return git.directory(folder.toAbsolutePath().toFile());
+    return GitProcess.command(arguments).directory(folder.toAbsolutePath().toFile());
   }
 
   private static Process start(ProcessBuilder command) throws IOException {
@@ -140,17 +138,11 @@ public final class Git {
   }
 
   private static byte[] output(ProcessBuilder command, String input) throws IOException {
-    Process git = start(command);
-    try (OutputStream toGit = git.getOutputStream()) {
-      toGit.write(input.getBytes(StandardCharsets.UTF_8));
+    GitResult result = GitProcess.await(start(command), input.getBytes(StandardCharsets.UTF_8));
+    if (!result.succeeded()) {
+      throw new IOException("git: " + result.errors().replaceAll("\\s*\\n", "; "));
     }
-    byte[] content = git.getInputStream().readAllBytes();
-    // What git says of a mistake is shorter than what its pipe holds.
-    String error = new String(git.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (git.onExit().join().exitValue() != 0) {
-      throw new IOException("git: " + error.strip().replaceAll("\\s*\\n", "; "));
-    }
-    return content;
+    return result.output();
   }
 
   /** False too where there is no git, or no repository. */
