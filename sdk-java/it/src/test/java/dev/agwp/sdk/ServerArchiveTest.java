@@ -18,6 +18,7 @@ final class ServerArchiveTest {
         "-Djava.io.tmpdir=" + temporary, "-jar", "server/app/target/agwp-server.jar", "train")).orThrow();
 
     assertThat(output.lines().filter(line -> line.contains(" dev.agwp.server.job.store.JobRow "))).first().asString().contains("shared objects file");
+    assertThat(output.lines().filter(line -> line.contains(" dev.agwp.sdk.worker.check.CheckResult "))).first().asString().contains("shared objects");
     assertThat(temporary).isEmptyDirectory();
   }
 }
