@@ -6,19 +6,24 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.cli.Agwp;
-import dev.agwp.cli.client.Server;
+import dev.agwp.cli.client.Json;
+import dev.agwp.server.caller.NamePatterns;
+import dev.agwp.server.caller.Scope;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.faults.Gateway;
 import dev.agwp.testing.CiTier;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.xml.xpath.XPathExpressionException;
@@ -43,7 +48,8 @@ final class GateTest {
       """;
 
   private final TestDatabase database = TestDatabase.sqlite();
-  private final Api api = database.serve();
+  private Api api = database.serve();
+  private URI server = api.base();
   private String commit = COMMIT;
 
   @TempDir
@@ -88,7 +94,7 @@ final class GateTest {
     assertThat(gate.err.toString()).contains("  | x ## [error]y\n  | ::error <a> & b\n", "Failed: lint. Skipped: unit, pack.")
         .doesNotContain("first line")
         .containsPattern("pack  skipped +because lint did not pass");
-    JsonNode report = Server.JSON.readTree(gate.out.toString());
+    JsonNode report = Json.MAPPER.readTree(gate.out.toString());
     assertThat(report.get("decision").asText()).isEqualTo("failed");
     assertThat(report.findValuesAsText("status")).containsExactly("failed", "skipped", "skipped");
     assertThat(report.at("/checks/2/skipped_because")).hasToString("[\"lint\"]");
@@ -108,6 +114,9 @@ final class GateTest {
     assertThat(gate.status()).isOne();
     assertThat(gate(CHAIN).status()).isOne();
     assertThat(jobs()).hasSize(3);
+    Gate plan = gate(CHAIN, "--plan", "--no-reuse");
+    assertThat(plan.status()).isZero();
+    assertThat(plan.out.toString()).containsPattern("lint +run +--no-reuse is set");
 
     Gate rerun = gate(CHAIN, "--rerun-failed");
     // The gate reruns one check at a time, so a check that finished before its turn would run once more.
@@ -136,7 +145,7 @@ final class GateTest {
     assertThat(rerun.status()).isZero();
     String crash = "exit_status_139 (agwp jobs log " + crashed.get("job_id").asText() + " --attempt 1)";
     assertThat(rerun.err.toString()).contains("Earlier failures of unit:\n  - " + crash, "1 check passed. Flaky: unit.");
-    JsonNode unit = Server.JSON.readTree(rerun.out.toString()).at("/checks/0");
+    JsonNode unit = Json.MAPPER.readTree(rerun.out.toString()).at("/checks/0");
     assertThat(unit.get("flaky").asBoolean()).isTrue();
     assertThat(unit.get("earlier_failures").findValuesAsText("reason")).containsExactly("exit_status_139", "failed", "exit_status_137");
     assertThat(Files.readString(markdown)).contains("| `unit` | passed (flaky) |", crash);
@@ -344,7 +353,98 @@ final class GateTest {
     Gate outOfRange = gate("checks:\n  a: {queue: ci}\n  b:\n    queue: ci\n    max_attempts: 0\n");
     assertThat(outOfRange.status()).isEqualTo(2);
     assertThat(outOfRange.out.toString()).contains(".yaml:5: b.max_attempts must be");
+
+    Gate notATime = gate("checks:\n  a:\n    queue: ci\n    run_at: soon\n");
+    assertThat(notATime.status()).isEqualTo(2);
+    assertThat(notATime.out.toString()).contains(".yaml:4: a.run_at must be");
+
+    Gate invalidType = gate("checks:\n  a: {queue: ci}\n  b:\n    queue: ci\n    type: two words\n");
+    assertThat(invalidType.status()).isEqualTo(2);
+    assertThat(invalidType.out.toString()).contains(".yaml:5: b.type must");
     assertThat(jobs()).isEmpty();
+  }
+
+  @Test
+  void the_gate_is_created_before_its_jobs_and_then_reads_only_the_job_that_changed() throws IOException {
+    List<String> calls = new CopyOnWriteArrayList<>();
+    try (Gateway gateway = new Gateway(api)) {
+      gateway.answers(call -> !calls.add(call), 0, "");
+      server = gateway.uri();
+      Gate gate = gate(CHAIN);
+      JsonNode lint = claim("lint");
+      assertThat(calls).filteredOn(call -> call.startsWith("POST")).extracting(call -> call.split(" ")[1])
+          .containsExactly("/v1/gates", "/v1/jobs/batch");
+      assertThat(calls.get(0)).startsWith("GET /v1/events");
+      gate.awaitOutput("lint  running");
+
+      calls.clear();
+      // At most the next long poll starts, and one more after an event that was still on its way.
+      await().during(Duration.ofSeconds(3)).atMost(Duration.ofSeconds(30)).until(() -> calls.size() <= 3);
+      api.post("/v1/jobs", "{\"queue\": \"ci\", \"delay_seconds\": 3600}").ok();
+      complete(lint, "passed");
+      // Well before the long poll would expire.
+      await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> assertThat(gate.out.toString()).contains("lint  passed"));
+      // The warning about stalled queues may also have read the next check's job.
+      assertThat(calls).filteredOn(call -> call.startsWith("GET /v1/jobs")).startsWith("GET /v1/jobs/" + lint.get("job_id").asText() + " ")
+          .hasSizeBetween(1, 2).noneMatch(call -> call.startsWith("GET /v1/jobs?"));
+
+      pass("unit", "pack");
+      assertThat(gate.status()).isZero();
+    }
+  }
+
+  @Test
+  void a_waiting_gate_with_a_restricted_token_follows_every_queue_and_a_rerun() throws IOException {
+    String token = database.aToken("team", new NamePatterns(List.of("ci", "slow")), Scope.ENQUEUE, Scope.READ);
+    String admin = database.aToken("admin", Scope.values());
+    api = database.serve().as(admin);
+    server = api.base();
+    Path tokenFile = Files.writeString(directory.resolve("token"), token);
+    Gate gate = gate("checks: {last: {queue: slow}, unit: {queue: ci}}", "--token-file", tokenFile.toString());
+    JsonNode unit = claim("unit");
+    complete(unit, "failed");
+    gate.awaitOutput("unit  failed");
+
+    api.rerun(unit.get("job_id").asText()).ok();
+    pass("unit");
+    await().atMost(Duration.ofSeconds(15)).untilAsserted(() -> assertThat(gate.out.toString()).contains("unit  passed"));
+    complete(api.post("/v1/jobs/claim", "{\"queues\": [\"slow\"], \"worker\": \"w\"}").ok().at("/jobs/0"), "passed");
+
+    assertThat(gate.exit).succeedsWithin(Duration.ofSeconds(15)).isEqualTo(0);
+  }
+
+  @Test
+  void a_gate_continues_after_a_restore_has_shortened_the_event_log() throws IOException {
+    try (Gateway gateway = new Gateway(api)) {
+      server = gateway.uri();
+      Gate gate = gate("checks: {unit: {queue: ci}}");
+      gate.awaitOutput("unit  queued");
+      try (TestDatabase restored = database.restoredBackup()) {
+        Stream.generate(api::aQueuedJob).limit(10).forEach(id -> api.cancel(id).ok());
+        claim("unit");
+        gate.awaitOutput("unit  running");
+        Api lost = api;
+        api = restored.serve();
+        pass("unit");
+        gateway.switchTo(api);
+        lost.server().close();
+
+        assertThat(gate.exit).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(0);
+      }
+    }
+  }
+
+  @Test
+  void a_gate_finishes_although_a_proxy_rejects_long_polls() throws IOException {
+    try (Gateway gateway = new Gateway(api)) {
+      gateway.answers(call -> call.contains("wait_seconds") && call.contains("/v1/events"), 504, "Gateway Timeout");
+      server = gateway.uri();
+      Gate gate = gate("checks: {unit: {queue: ci}}");
+      gate.awaitOutput("unit  queued");
+      pass("unit");
+
+      assertThat(gate.exit).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(0);
+    }
   }
 
   private record Gate(StringWriter out, StringWriter err, CompletableFuture<Integer> exit) {
@@ -359,7 +459,7 @@ final class GateTest {
 
   private Gate gate(String checks, String... options) throws IOException {
     Path file = Files.writeString(Files.createTempFile(directory, "checks", ".yaml"), checks);
-    String[] arguments = Stream.concat(Stream.of("gate", file.toString(), "--commit", commit, "--server", api.base().toString()), Stream.of(options))
+    String[] arguments = Stream.concat(Stream.of("gate", file.toString(), "--commit", commit, "--server", server.toString()), Stream.of(options))
         .toArray(String[]::new);
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
@@ -389,7 +489,7 @@ final class GateTest {
   }
 
   private List<JsonNode> jobs() {
-    return Server.items(api.get("/v1/jobs").ok(), "jobs").toList();
+    return api.get("/v1/jobs").ok().get("jobs").valueStream().toList();
   }
 
   private static String xpath(Path file, String expression) throws XPathExpressionException {

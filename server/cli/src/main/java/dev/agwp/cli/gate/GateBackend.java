@@ -2,7 +2,6 @@ package dev.agwp.cli.gate;
 
 import dev.agwp.cli.client.Server;
 import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 
 /** The server and workers that run a gate's checks. */
@@ -32,10 +31,6 @@ public interface GateBackend extends AutoCloseable {
   /** Returns whether the user has chosen to run checks without a sandbox, so that no earlier result holds. */
   default boolean isUnsandboxed() {
     return false;
-  }
-
-  default Duration pollInterval() {
-    return Duration.ofMillis(500);
   }
 
   /** Throws {@link CallFailed} if waiting any longer is pointless. */

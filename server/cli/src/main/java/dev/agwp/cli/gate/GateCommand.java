@@ -13,6 +13,7 @@ import dev.agwp.checks.git.WorkTree;
 import dev.agwp.checks.verify.AttestationDirectory;
 import dev.agwp.checks.verify.ProofNotes;
 import dev.agwp.cli.client.CallFailed;
+import dev.agwp.cli.client.Json;
 import dev.agwp.cli.client.RemoteCommand;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.gate.local.LocalBackend;
@@ -171,7 +172,7 @@ public final class GateCommand extends RemoteCommand {
   }
 
   private int printPlan(GatePlan steps, GitCommit commit) {
-    out().println(json ? Server.text(steps.json(commit)) : steps.text(command().commandLine().getColorScheme().ansi()));
+    out().println(json ? Json.line(steps.json(commit)) : steps.text(command().commandLine().getColorScheme().ansi()));
     return DONE;
   }
 
@@ -235,7 +236,7 @@ public final class GateCommand extends RemoteCommand {
 
   private boolean writeReports(CommitResult result, Map<String, String> attestationFiles) {
     if (json) {
-      out().println(Server.text(result.json(attestationFiles)));
+      out().println(Json.line(result.json(attestationFiles)));
     }
     boolean junit = junitFile.map(file -> write("--junit", file, JunitReport.of(result), false)).orElse(true);
     boolean markdown = markdownFile.map(file -> write("--markdown", file, result.markdown(file.toFile().length()), true)).orElse(true);

@@ -2,21 +2,25 @@ package dev.agwp.cli.gate;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.attestation.Sha256;
 import dev.agwp.checks.decision.CheckState;
 import dev.agwp.checks.decision.CheckStatus;
 import dev.agwp.checks.decision.GateDefinition;
 import dev.agwp.checks.decision.GateEvaluation;
 import dev.agwp.checks.file.Check;
-import dev.agwp.checks.file.ChecksFile;
 import dev.agwp.checks.file.CommitInputs;
 import dev.agwp.cli.client.CallFailed;
+import dev.agwp.cli.client.Json;
 import dev.agwp.cli.client.Server;
+import dev.agwp.sdk.AgwpException;
+import dev.agwp.sdk.Queries.ListJobsQuery;
+import dev.agwp.sdk.model.AuditEvent;
+import dev.agwp.sdk.model.Job;
 import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,48 +33,52 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The jobs of one checks file for one commit, which a label derived from both finds again. Every method can be retried after a lost response. */
 final class GateJobs {
-  private static final Pattern BATCH_FIELD = Pattern.compile("jobs\\[(\\d+)]\\.(\\w+)");
+  /** Listing the jobs is cheaper than reading more than this many, one at a time. */
+  private static final int MAX_SINGLE_READS = 20;
+
+  /** A job, and the form in which the decision reads it. */
+  private record Known(Job job, JsonNode tree) {}
 
   private final Server server;
-  private final ChecksFile file;
   private final GateDefinition gate;
   private final RemoteJobRecords records;
-  private final Optional<String> conditionsLabel;
   private final ResultReuse reuse;
-  private final SupersedeOptions supersede;
+  private final GateSubmitter submitter;
+  private final boolean supersedes;
   private final String id;
   /** Every job with the label, by its ID and oldest first. */
-  private final Map<String, JsonNode> jobs = new LinkedHashMap<>();
+  private final Map<String, Known> jobs = new LinkedHashMap<>();
   /** The checks whose jobs this gate ignores until it has enqueued new ones. */
   private final Set<String> restarting = new HashSet<>();
   /** The checks that have had a job, which must not be enqueued silently a second time. */
   private final Set<String> started = new HashSet<>();
+  private Duration serverClockOffset = Duration.ZERO;
   private GateEvaluation evaluation;
 
   GateJobs(GateBackend backend, GateRequest request) {
     CommitInputs inputs = new CommitInputs(request.commit());
     inputs.validate(request.file());
+    List<Check> checks = request.gate().checks();
+    String selection = checks.size() == request.file().checks().size() ? "" : checks.stream().map(Check::name).sorted().toList().toString();
+    Optional<String> conditionsLabel =
+        Optional.of(backend.conditions()).filter(conditions -> !conditions.isEmpty()).map(conditions -> "gate-options=" + hash(conditions));
     this.server = backend.server();
-    this.file = request.file();
-    this.gate = new GateDefinition(request.commit(), request.gate().checks(), request.requireStatements(), inputs);
+    this.id = hash(request.commit().id() + " " + request.file().digest() + selection + backend.conditions());
+    this.gate = new GateDefinition(request.commit(), checks, request.requireStatements(), inputs);
     this.records = new RemoteJobRecords(server);
-    this.conditionsLabel = Optional.of(backend.conditions()).filter(conditions -> !conditions.isEmpty())
-        .map(conditions -> "gate-options=" + Sha256.hex(conditions.getBytes(UTF_8)).substring(0, 32));
     this.reuse = new ResultReuse(server, gate, records, request.reuseWithin(), backend.isUnsandboxed(), conditionsLabel);
-    this.supersede = request.supersede();
-    String selection = gate.checks().size() == file.checks().size() ? "" : gate.checks().stream().map(Check::name).sorted().toList().toString();
-    this.id = Sha256.hex((request.commit().id() + " " + file.digest() + selection + backend.conditions()).getBytes(UTF_8)).substring(0, 32);
+    this.submitter = new GateSubmitter(server, request, id, conditionsLabel);
+    this.supersedes = request.supersede().isEnabled();
     this.evaluation = new GateEvaluation(gate, List.of(), Map.of(), records, Instant.EPOCH);
   }
 
-  String id() {
-    return id;
+  private static String hash(String text) {
+    return Sha256.hex(text.getBytes(UTF_8)).substring(0, 32);
   }
 
   String label() {
@@ -86,6 +94,10 @@ final class GateJobs {
     return gate;
   }
 
+  List<String> queues() {
+    return gate.checks().stream().map(Check::queue).distinct().toList();
+  }
+
   RemoteJobRecords records() {
     return records;
   }
@@ -98,43 +110,87 @@ final class GateJobs {
     return evaluation;
   }
 
-  /** Reads the jobs from the server. Each queue is listed separately, as a credential for specific queues requires. */
+  /** Returns the check's newest job, unless it has none or reuses a result. */
+  Optional<Job> ownJob(CheckState check) {
+    return Optional.ofNullable(jobs.get(check.jobId())).map(Known::job);
+  }
+
+  /** Reads all jobs from the server. Each queue is listed separately, as a credential for specific queues requires. */
   GateEvaluation refresh() {
-    List<JsonNode> listed = new ArrayList<>();
-    gate.checks().stream().map(Check::queue).distinct().forEach(queue -> server
-        .list("/v1/jobs?page_size=1000&queue=" + Server.encoded(queue) + "&labels=" + Server.encoded(label()), "jobs").forEachOrdered(listed::add));
+    List<Job> listed = new ArrayList<>();
+    queues().forEach(queue -> server.api().listJobsAll(new ListJobsQuery().queue(queue).labels(label()).pageSize(1000)).forEach(listed::add));
+    serverClockOffset = Duration.between(Instant.now(), server.now());
     Collections.reverse(listed);
     // Retention may delete a finished check's job while other checks run.
-    jobs.values().removeIf(job -> !job.hasNonNull("finished_at"));
-    for (JsonNode job : listed) {
-      jobs.remove(job.path("job_id").asText());
-      jobs.put(job.path("job_id").asText(), job);
-      if (!job.hasNonNull("finished_at")) {
-        restarting.remove(job.path("name").asText());
+    jobs.values().removeIf(known -> known.job().getFinishedAt() == null);
+    for (Job job : listed) {
+      jobs.remove(job.getJobId());
+      remember(job);
+      if (job.getFinishedAt() == null) {
+        restarting.remove(job.getName());
       }
     }
     return evaluate();
   }
 
+  private void remember(Job job) {
+    jobs.put(job.getJobId(), new Known(job, Json.tree(job)));
+  }
+
+  /** Reads the jobs that the events have changed, and returns whether that suffices. If not, call {@link #advance}. */
+  boolean apply(List<AuditEvent> events) {
+    Set<String> changed = new HashSet<>();
+    for (AuditEvent event : events) {
+      boolean isEnqueue = "job_enqueued".equals(event.getKind());
+      boolean isKnown = jobs.containsKey(event.getJobId());
+      if (isEnqueue && !isKnown && ("subject=" + gate.commit().subject()).equals(event.getDetail())) {
+        // A rerun or a concurrent gate may have added a job. Only a list has the order of the jobs.
+        return false;
+      }
+      if (isKnown && !isEnqueue) {
+        changed.add(event.getJobId());
+      }
+    }
+    if (changed.size() > MAX_SINGLE_READS) {
+      return false;
+    }
+    try {
+      changed.forEach(jobId -> remember(server.api().getJob(jobId)));
+    } catch (AgwpException failed) {
+      // The list shows whether the job was deleted or moved, or the server is unavailable.
+      return false;
+    }
+    evaluate();
+    // A check is skipped without a cause if the event of the failure in another queue has yet to arrive.
+    return changed.isEmpty() || (!isSuperseded() && startable().isEmpty()
+        && evaluation.checks().stream().noneMatch(check -> check.status() == CheckStatus.SKIPPED && check.blockers().isEmpty()));
+  }
+
   GateEvaluation evaluate() {
-    evaluation =
-        new GateEvaluation(gate, jobs.values().stream().filter(job -> !restarting.contains(job.path("name").asText())).toList(), reuse.jobs(),
-            records, server.now());
+    List<JsonNode> trees = jobs.values().stream().filter(known -> !restarting.contains(known.job().getName())).map(Known::tree).toList();
+    evaluation = new GateEvaluation(gate, trees, reuse.jobTrees(), records, Instant.now().plus(serverClockOffset));
     evaluation.checks().stream().filter(CheckState::hasJob).forEach(check -> started.add(check.name()));
     return evaluation;
   }
 
+  /** Stores the gate with the results that it reuses so far. This must precede every new job. */
+  void createGate() {
+    submitter.createGate(reuse.results());
+  }
+
   /**
-   * Reuses a result for each check that has one, and enqueues the others in one call. A check that may be reused, and the checks after it, wait for
-   * its dependencies: their artifacts are part of its inputs. Unique keys merge the calls of concurrent gates.
+   * Reads all jobs, reuses a result for each check that has one, and enqueues the others. A check that may be reused, and the checks after it, wait
+   * for its dependencies: their artifacts are part of its inputs.
    *
    * @return how many checks were enqueued
    */
   int advance() {
     refresh();
-    stopIfSuperseded();
+    // A superseded gate must enqueue nothing more, because its jobs would cancel those of the newer gate.
+    if (isSuperseded()) {
+      throw superseded();
+    }
     lookUpResults();
-    // How the after of a new job names each dependency. A skipped check without a job is left out.
     Map<String, List<String>> references = new HashMap<>();
     List<Check> batch = new ArrayList<>();
     for (CheckState check : evaluation.checks()) {
@@ -147,17 +203,15 @@ final class GateJobs {
         batch.add(check.check());
       }
     }
+    createGate();
     if (!batch.isEmpty()) {
       enqueue(batch, references);
     }
     return batch.size();
   }
 
-  /** A superseded gate must enqueue nothing more, because its jobs would cancel those of the newer gate. */
-  private void stopIfSuperseded() {
-    if (evaluation.checks().stream().anyMatch(check -> check.job().has("superseded_by"))) {
-      throw superseded();
-    }
+  private boolean isSuperseded() {
+    return evaluation.checks().stream().anyMatch(check -> ownJob(check).map(Job::getSupersededBy).isPresent());
   }
 
   private CallFailed superseded() {
@@ -167,8 +221,12 @@ final class GateJobs {
 
   /** Looks for a result to reuse for each check that has no job and whose dependencies have finished. */
   GateEvaluation lookUpResults() {
-    for (List<Check> ready = readyForLookup(); !ready.isEmpty(); ready = readyForLookup()) {
-      reuse.lookUp(ready, evaluation);
+    return lookUpResults(this::startable);
+  }
+
+  /** Looks up the supplied checks until none is left. Each reused result can make further checks ready. */
+  GateEvaluation lookUpResults(Supplier<List<Check>> ready) {
+    while (reuse.lookUp(ready.get(), evaluation)) {
       evaluate();
     }
     return evaluation;
@@ -176,53 +234,27 @@ final class GateJobs {
 
   /** Makes {@link #advance} look for every result again. */
   void forgetResults() {
-    started.removeAll(reuse.jobs().keySet());
+    started.removeAll(reuse.results().keySet());
     reuse.forget();
   }
 
-  private List<Check> readyForLookup() {
+  private List<Check> startable() {
     Set<String> finished = evaluation.checks().stream().filter(check -> check.status().isFinal()).map(CheckState::name).collect(Collectors.toSet());
     return evaluation.checks().stream().filter(check -> check.status() == CheckStatus.NOT_STARTED).map(CheckState::check)
-        .filter(check -> reuse.obstacle(check).isEmpty() && finished.containsAll(check.after())).toList();
+        .filter(check -> finished.containsAll(check.after())).toList();
   }
 
   private void enqueue(List<Check> checks, Map<String, List<String>> references) {
-    ObjectNode batch = Server.JSON.createObjectNode();
-    batch.putArray("jobs").addAll(checks.stream().map(check -> request(check, references)).toList());
     try {
-      Server.items(server.post("/v1/jobs/batch", batch), "jobs").forEach(job -> jobs.put(job.path("job_id").asText(), job));
-    } catch (CallFailed rejected) {
-      if (rejected.problem().path("reason").asText().equals("superseded")) {
-        throw superseded();
-      }
-      Matcher field = BATCH_FIELD.matcher(String.valueOf(rejected.getMessage()));
-      if (!field.find()) {
-        throw rejected;
-      }
-      String location = file.location(checks.get(Integer.parseInt(field.group(1))), field.group(2));
-      throw rejected.withMessage(location + ": " + field.replaceAll(each -> checks.get(Integer.parseInt(each.group(1))).name() + ".$2"));
+      submitter.enqueue(checks, references).forEach(this::remember);
+    } catch (AgwpException rejected) {
+      throw "superseded".equals(rejected.reason()) ? superseded() : rejected;
     }
     for (Check check : checks) {
       restarting.remove(check.name());
       started.add(check.name());
     }
     evaluate();
-  }
-
-  /** Servers find the jobs of a gate by these labels. */
-  private ObjectNode request(Check check, Map<String, List<String>> references) {
-    ObjectNode request = check.fields().deepCopy().put("name", check.name()).put("subject", gate.commit().subject())
-        .put("unique_key", label() + ":" + check.name());
-    request.withArrayProperty("labels").add("commit=" + gate.commit().id()).add(label()).add("source=gate")
-        .add("gate-checks=" + gate.checks().size());
-    conditionsLabel.ifPresent(request.withArrayProperty("labels")::add);
-    if (check.optional()) {
-      request.withArrayProperty("labels").add("gate-optional=true");
-    }
-    supersede.addTo(request, check.name());
-    ArrayNode after = request.putArray("after");
-    check.after().forEach(dependency -> references.getOrDefault(dependency, List.of()).forEach(after::add));
-    return request;
   }
 
   /**
@@ -239,30 +271,22 @@ final class GateJobs {
     }
     reuse.exclude(finished.check(), "a rerun was requested");
     Set<String> dependencies = finished.check().after().stream().map(name -> requireNonNull(states.get(name)).jobId()).collect(Collectors.toSet());
-    if (!Server.items(current.job(), "after").map(JsonNode::asText).collect(Collectors.toSet()).equals(dependencies) || supersede.isEnabled()
-        || current.job().has("sequence_key") || evaluation.isSatisfied(current)) {
-      // A copy would follow the earlier jobs of its dependencies and receive their artifacts, or keep the sequence and version of another run.
-      // A copy also needs the scope operate, which a gate must not need to replace an outdated pass.
+    // A copy follows the earlier jobs of its dependencies and receives their artifacts, and keeps the sequence and version of its original.
+    // A copy also needs the scope operate, which a gate must not need to replace an outdated pass.
+    boolean copySuffices = !supersedes && !evaluation.isSatisfied(current) && ownJob(current)
+        .filter(job -> job.getSequenceKey() == null && dependencies.equals(Set.copyOf(requireNonNullElse(job.getAfter(), List.of())))).isPresent();
+    if (!copySuffices) {
       restart(finished.name(), states.values());
       return true;
     }
-    try {
-      JsonNode copy = server.post("/v1/jobs/" + finished.jobId() + "/rerun", null);
-      jobs.put(copy.path("job_id").asText(), copy);
-      return true;
-    } catch (CallFailed failed) {
-      if (!failed.isConflict()) {
-        throw failed;
-      }
-      // A concurrent gate has rerun the job.
-      return false;
-    }
+    // A conflict means that a concurrent gate has rerun the job.
+    return succeeds(() -> server.api().rerunJob(finished.jobId()));
   }
 
   /** Makes {@link #advance} enqueue a new job for the check, and for the queued dependents that would otherwise wait for its old job. */
   private void restart(String name, Collection<CheckState> states) {
     for (CheckState dependent : states) {
-      if (dependent.check().after().contains(name) && dependent.job().path("state").asText().equals("queued")
+      if (dependent.check().after().contains(name) && ownJob(dependent).filter(job -> job.getState().equals("queued")).isPresent()
           && !restarting.contains(dependent.name())) {
         restart(dependent.name(), states);
         cancel(dependent);
@@ -274,24 +298,27 @@ final class GateJobs {
 
   /** Cancels the unfinished jobs, dependents first so that no cleanup job starts. */
   void cancelUnfinished() {
-    List<CheckState> states = refresh().checks();
-    for (int i = states.size() - 1; i >= 0; i--) {
-      CheckState state = states.get(i);
-      if (state.hasJob() && !state.status().isFinal()) {
-        cancel(state);
-      }
-    }
+    List<CheckState> states = new ArrayList<>(refresh().checks());
+    Collections.reverse(states);
+    states.stream().filter(state -> state.hasJob() && !state.status().isFinal()).forEach(this::cancel);
     refresh();
   }
 
   private void cancel(CheckState state) {
+    // A conflict means that the job has just finished.
+    succeeds(() -> server.api().cancelJob(state.jobId()));
+  }
+
+  /** Returns false if the change conflicts with the job's state. */
+  private boolean succeeds(Supplier<Job> change) {
     try {
-      server.post("/v1/jobs/" + state.jobId() + "/cancel", null);
-    } catch (CallFailed failed) {
-      // A conflict means that the job has just finished.
-      if (!failed.isConflict()) {
+      remember(change.get());
+      return true;
+    } catch (AgwpException failed) {
+      if (!server.explain(failed).isConflict()) {
         throw failed;
       }
+      return false;
     }
   }
 }

@@ -3,10 +3,11 @@ package dev.agwp.cli.gate;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.checks.decision.CheckState;
 import dev.agwp.checks.decision.CheckStatus;
+import dev.agwp.checks.decision.GateEvaluation;
 import dev.agwp.checks.file.Check;
 import dev.agwp.checks.file.RequiredChecks;
 import dev.agwp.checks.git.GitCommit;
-import dev.agwp.cli.client.Server;
+import dev.agwp.cli.client.Json;
 import dev.agwp.cli.output.Table;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,7 +30,8 @@ record GatePlan(List<Step> steps) {
   static GatePlan of(GateBackend backend, RequiredChecks required, Function<RequiredChecks.Gate, GateRequest> requests) {
     List<Step> steps = new ArrayList<>();
     for (RequiredChecks.Gate gate : required.toRun()) {
-      steps(backend, requests.apply(gate)).forEach(step -> steps.add(new Step(gate.qualify(step.name()), step.action(), step.reason())));
+      backend.server().readOnly(() -> steps(backend, requests.apply(gate)))
+          .forEach(step -> steps.add(new Step(gate.qualify(step.name()), step.action(), step.reason())));
     }
     RequiredChecks.Gate own = required.gates().get(required.gates().size() - 1);
     required.notRun().forEach((check, reason) -> steps.add(new Step(own.qualify(check.name()), "skip", reason)));
@@ -40,19 +42,13 @@ record GatePlan(List<Step> steps) {
     GateJobs jobs = new GateJobs(backend, request);
     jobs.refresh();
     // Unlike a gate, a plan does not wait for dependencies that pass no artifacts on.
-    for (List<Check> ready = readyForLookup(jobs); !ready.isEmpty(); ready = readyForLookup(jobs)) {
-      jobs.reuse().lookUp(ready, jobs.evaluation());
-      jobs.evaluate();
-    }
-    Map<String, String> outdatedPasses = jobs.reuse().outdatedPasses(jobs.evaluation());
-    Map<String, String> reruns = request.reruns(jobs.evaluation(), outdatedPasses).stream().collect(Collectors.toMap(CheckState::name,
-        check -> outdatedPasses.getOrDefault(check.name(), "a rerun was requested; the last status was " + check.status().label())));
-    return jobs.evaluation().checks().stream().map(check -> step(check, jobs, reruns)).toList();
-  }
-
-  private static List<Check> readyForLookup(GateJobs jobs) {
-    return jobs.evaluation().checks().stream().filter(check -> !check.hasJob()).map(CheckState::check)
-        .filter(check -> jobs.reuse().obstacle(check).isEmpty() && unknownArtifacts(check, jobs).isEmpty()).toList();
+    GateEvaluation evaluation = jobs.lookUpResults(() -> jobs.evaluation().checks().stream().filter(check -> !check.hasJob()).map(CheckState::check)
+        .filter(check -> unknownArtifacts(check, jobs).isEmpty()).toList());
+    Map<String, String> reruns = request.reruns(evaluation, jobs.reuse().outdatedPasses(evaluation)).entrySet().stream()
+        .collect(Collectors.toMap(rerun -> rerun.getKey().name(), Map.Entry::getValue));
+    request.reuseWithin().map(maxAge -> new ReuseDiagnosis(backend.server(), jobs, maxAge)).ifPresent(diagnosis -> request.gate().checks()
+        .forEach(check -> jobs.reuse().notFound(check).flatMap(diagnosis::explain).ifPresent(reason -> jobs.reuse().exclude(check, reason))));
+    return evaluation.checks().stream().map(check -> step(check, jobs, reruns)).toList();
   }
 
   private static List<String> unknownArtifacts(Check check, GateJobs jobs) {
@@ -86,6 +82,6 @@ record GatePlan(List<Step> steps) {
   }
 
   JsonNode json(GitCommit commit) {
-    return Server.JSON.createObjectNode().put("commit", commit.id()).set("checks", Server.JSON.valueToTree(steps));
+    return Json.MAPPER.createObjectNode().put("commit", commit.id()).set("checks", Json.MAPPER.valueToTree(steps));
   }
 }

@@ -7,10 +7,11 @@ import dev.agwp.checks.file.RequiredChecks;
 import dev.agwp.checks.git.CommitContext;
 import dev.agwp.checks.git.GitCommit;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What a gate is asked to do.
@@ -25,18 +26,26 @@ public record GateRequest(RequiredChecks.Gate gate, GitCommit commit, CommitCont
     return gate.source().file();
   }
 
-  /** Returns the finished checks that must run again, in dependency order. */
-  List<CheckState> reruns(GateEvaluation evaluation, Map<String, String> outdatedPasses) {
-    Map<String, CheckState> reruns = new LinkedHashMap<>();
-    for (CheckState check : evaluation.checks()) {
+  /** Returns the finished checks that must run again and why, in dependency order. */
+  Map<CheckState, String> reruns(GateEvaluation evaluation, Map<String, String> outdatedPasses) {
+    Map<CheckState, String> reruns = new LinkedHashMap<>();
+    Set<String> names = new HashSet<>();
+    for (CheckState check : evaluation.checks().stream().filter(CheckState::hasFinishedJob).toList()) {
       // Without a job for this commit, a producer stands for another result than before, or runs again.
-      boolean getsNewArtifacts = check.check().files().receives().stream()
-          .anyMatch(producer -> reruns.containsKey(producer) || (evaluation.problem(check).isPresent() && !evaluation.hasOwnJob(producer)));
-      if (check.hasFinishedJob() && (reuseWithin.isEmpty() || check.neverRan() || getsNewArtifacts || outdatedPasses.containsKey(check.name())
-          || (rerunFailed && !evaluation.isSatisfied(check)))) {
-        reruns.put(check.name(), check);
-      }
+      Optional<String> newProducer = check.check().files().receives().stream()
+          .filter(producer -> names.contains(producer) || (evaluation.problem(check).isPresent() && !evaluation.hasOwnJob(producer))).findFirst();
+      Optional.ofNullable(outdatedPasses.get(check.name()))
+          .or(() -> Optional.of("--no-reuse is set").filter(reason -> reuseWithin.isEmpty()))
+          .or(() -> Optional.of("no worker could start it before").filter(reason -> check.neverRan()))
+          .or(() -> newProducer.map(producer -> "it receives new artifacts from " + producer))
+          .or(() -> Optional.of(evaluation.problem(check).map(problem -> "its last run passed, but " + problem)
+              .orElse("a rerun was requested; the last status was " + check.status().label()))
+              .filter(reason -> rerunFailed && !evaluation.isSatisfied(check)))
+          .ifPresent(reason -> {
+            reruns.put(check, reason);
+            names.add(check.name());
+          });
     }
-    return List.copyOf(reruns.values());
+    return reruns;
   }
 }

@@ -10,21 +10,27 @@ import dev.agwp.cli.client.Server;
 import dev.agwp.cli.gate.report.GateDisplay;
 import dev.agwp.cli.gate.report.GateResult;
 import dev.agwp.cli.jobs.LogTail;
+import dev.agwp.sdk.AgwpException;
+import dev.agwp.sdk.model.AuditEvent;
 import dev.agwp.spec.text.InvalidInputException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Starts or joins the checks of a commit, waits for them, and collects their logs, attestations and tests. */
 final class GateRun {
+  /** How often a waiting gate redraws its display, and retries during an outage. */
+  private static final Duration TICK = Duration.ofSeconds(1);
+
   private final GateBackend backend;
   private final Server server;
   private final GateRequest request;
   private final GateJobs jobs;
-  private final GateRecord record;
   private final GateDisplay display;
   private final StopRequest stop;
   private final Map<String, String> logTails = new LinkedHashMap<>();
@@ -39,7 +45,6 @@ final class GateRun {
     this.server = backend.server();
     this.request = request;
     this.jobs = new GateJobs(backend, request);
-    this.record = new GateRecord(server, jobs, request.context(), display::message);
     this.display = display;
     this.stop = stop;
   }
@@ -48,8 +53,9 @@ final class GateRun {
   GateResult run() {
     Optional<String> error = Optional.empty();
     try {
+      long position = retrying(() -> JobEvents.position(server.api(), jobs.queues().get(0)));
       start();
-      awaitChecks();
+      awaitChecks(position);
       collect();
     } catch (CallFailed failed) {
       error = stop.reason().or(() -> Optional.ofNullable(failed.getMessage()));
@@ -68,7 +74,8 @@ final class GateRun {
   private void start() {
     GateEvaluation found = retrying(jobs::refresh);
     Map<String, String> outdatedPasses = retrying(() -> jobs.reuse().outdatedPasses(found));
-    List<CheckState> outdated = request.reruns(retrying(jobs::lookUpResults), outdatedPasses);
+    Set<CheckState> outdated = request.reruns(retrying(() -> jobs.lookUpResults()), outdatedPasses).keySet();
+    retrying(jobs::createGate);
     if (!outdated.isEmpty()) {
       // A rerun can change the artifacts that a reused result was found for.
       jobs.forgetResults();
@@ -90,33 +97,44 @@ final class GateRun {
   private int advance() {
     int enqueued = retrying(jobs::advance);
     joined &= enqueued == 0;
-    retrying(record::update);
     return enqueued;
   }
 
-  private void awaitChecks() {
-    StalledQueues stalledQueues = new StalledQueues(server, display::message);
-    while (!jobs.evaluation().checks().stream().allMatch(check -> check.status().isFinal())) {
-      retrying(() -> stalledQueues.observe(jobs.evaluation().checks().stream().filter(CheckState::hasJob).toList()));
-      display.update(jobs.evaluation());
-      pause();
-      advance();
+  private void awaitChecks(long position) {
+    if (isFinished()) {
+      return;
     }
+    StalledQueues stalledQueues = new StalledQueues(server.api(), display::message);
+    try (JobEvents events = new JobEvents(server.api(), jobs.queues(), position)) {
+      do {
+        retrying(() -> stalledQueues.observe(jobs.evaluation().checks().stream().filter(CheckState::hasJob).toList()));
+        display.update(jobs.evaluation());
+        backend.requireAlive();
+        Optional<List<AuditEvent>> received = events.await(TICK);
+        if (received.isEmpty() || !retrying(() -> jobs.apply(received.get()))) {
+          advance();
+        }
+      } while (!isFinished());
+    } catch (InterruptedException stopped) {
+      throw CallFailed.withoutAnswer("Interrupted.");
+    }
+  }
+
+  private boolean isFinished() {
+    return jobs.evaluation().checks().stream().allMatch(check -> check.status().isFinal());
   }
 
   private void collect() {
     for (CheckState check : jobs.evaluation().checks()) {
-      if (check.status() != CheckStatus.PASSED && check.job().path("attempts").asLong() > 0) {
-        Optional.of(retrying(() -> server.readOnly(() ->
-            LogTail.read(server.api(), check.job().path("job_id").asText(), check.job().path("summary").asText())))).filter(log -> !log.isEmpty())
-            .ifPresent(log -> logTails.put(check.name(), log));
-      }
+      jobs.ownJob(check).filter(job -> check.status() != CheckStatus.PASSED && job.getAttempts() > 0)
+          .map(job -> retrying(() -> LogTail.read(server.api(), job.getJobId(), job.getSummary()))).filter(log -> !log.isEmpty())
+          .ifPresent(log -> logTails.put(check.name(), log));
       if ((check.status() == CheckStatus.PASSED || check.status() == CheckStatus.FAILED) && jobs.definition().needsStatement(check.check())) {
         retrying(() -> jobs.records().attestation(check.job())).ifPresent(attestation -> attestations.put(check.name(), attestation));
       }
       if (request.readTests() && check.tests().isPresent()) {
         long counted = check.tests().get().total();
-        tests.put(check.name(), retrying(() -> JunitArtifacts.read(server, check.jobId(), counted, display::message)));
+        tests.put(check.name(), retrying(() -> JunitArtifacts.read(server.api(), check.jobId(), counted, display::message)));
       }
     }
   }
@@ -129,7 +147,8 @@ final class GateRun {
       } else {
         jobs.cancelUnfinished();
       }
-    } catch (CallFailed failed) {
+    } catch (AgwpException | CallFailed cause) {
+      CallFailed failed = server.explain(cause);
       display.message("Warning: unfinished checks may still run, because they could not be cancelled. " + failed.getMessage());
       if (failed.mayPass()) {
         return false;
@@ -149,7 +168,8 @@ final class GateRun {
     for (boolean first = true;; first = false) {
       try {
         return call.get();
-      } catch (CallFailed failed) {
+      } catch (AgwpException | CallFailed cause) {
+        CallFailed failed = server.explain(cause);
         if (!failed.mayPass() || !server.hasAnswered() || stop.reason().isPresent()) {
           throw failed;
         }
@@ -171,7 +191,7 @@ final class GateRun {
   private void pause() {
     backend.requireAlive();
     try {
-      Thread.sleep(backend.pollInterval().toMillis());
+      Thread.sleep(TICK.toMillis());
     } catch (InterruptedException stopped) {
       throw CallFailed.withoutAnswer("Interrupted.");
     }

@@ -1,13 +1,14 @@
 package dev.agwp.cli.gate;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.cli.client.JsonListing;
+import dev.agwp.cli.client.Listing;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.output.Table;
+import dev.agwp.sdk.Queries.ListGatesQuery;
+import dev.agwp.sdk.model.Gate;
 import dev.agwp.spec.text.DisplayText;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Option;
     subcommands = {GatesCommand.ListGates.class, GatesShow.class})
 public final class GatesCommand {
   @Command(name = "list", description = "Lists gates, newest first.")
-  static final class ListGates extends JsonListing {
+  static final class ListGates extends Listing<Gate> {
     private static final int MAX_PAGE_SIZE = 100;
     private static final int DEFAULT_LIMIT = 20;
 
@@ -41,7 +42,7 @@ public final class GatesCommand {
     private Optional<Integer> specifiedLimit = Optional.empty();
 
     @Override
-    protected List<JsonNode> items(Server server) {
+    protected List<Gate> items(Server server) {
       int limit = specifiedLimit.orElse(DEFAULT_LIMIT);
       if (limit < 1) {
         throw wrong("--limit must be at least 1, got " + limit);
@@ -50,18 +51,13 @@ public final class GatesCommand {
     }
 
     @Override
-    protected Optional<Stream<JsonNode>> unlimitedItems(Server server) {
+    protected Optional<Stream<Gate>> unlimitedItems(Server server) {
       return specifiedLimit.isPresent() ? Optional.empty() : Optional.of(gates(server, MAX_PAGE_SIZE));
     }
 
-    private Stream<JsonNode> gates(Server server, int pageSize) {
-      String query = parameter("commit", commit.map(hex -> hex.toLowerCase(Locale.ROOT))) + parameter("repository", repository)
-          + parameter("branch", branch) + parameter("author", author) + parameter("text", text);
-      return server.list("/v1/gates?page_size=" + pageSize + query, "gates");
-    }
-
-    private static String parameter(String name, Optional<String> value) {
-      return value.map(each -> "&" + name + "=" + Server.encoded(each)).orElse("");
+    private Stream<Gate> gates(Server server, int pageSize) {
+      return server.api().listGatesAll(new ListGatesQuery().pageSize(pageSize).commit(commit.map(hex -> hex.toLowerCase(Locale.ROOT)).orElse(null))
+          .repository(repository.orElse(null)).branch(branch.orElse(null)).author(author.orElse(null)).text(text.orElse(null))).stream();
     }
 
     @Override
@@ -70,14 +66,13 @@ public final class GatesCommand {
     }
 
     @Override
-    protected Table table(List<JsonNode> gates, Server server) {
+    protected Table table(List<Gate> gates, Server server) {
       Table table = new Table("GATE", "COMMIT", "DECISION", "PASSED", "AGE", "REPOSITORY", "BRANCH", "SUBJECT").truncate("SUBJECT", 50)
           .hide("GATE").truncate("SUBJECT", 30).hide("REPOSITORY").truncate("SUBJECT", 20).hide("BRANCH").hide("PASSED")
           .truncate("SUBJECT", 10);
-      gates.forEach(gate -> table.row(gate.path("gate_id").asText(), String.format("%.12s", gate.path("commit").asText()),
-          gate.path("decision").asText(), gate.path("passed_count") + "/" + gate.path("check_count"),
-          DisplayText.age(Instant.parse(gate.path("created_at").asText()), server.now()), gate.path("repository").asText(), gate.path("branch").asText(),
-          gate.path("subject_line").asText()));
+      gates.forEach(gate -> table.row(gate.getGateId(), String.format("%.12s", gate.getCommit()), gate.getDecision(),
+          gate.getPassedCount() + "/" + gate.getCheckCount(), DisplayText.age(gate.getCreatedAt().toInstant(), server.now()),
+          Objects.toString(gate.getRepository(), ""), Objects.toString(gate.getBranch(), ""), Objects.toString(gate.getSubjectLine(), "")));
       return table;
     }
   }

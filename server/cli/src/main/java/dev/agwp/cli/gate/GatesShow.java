@@ -1,17 +1,22 @@
 package dev.agwp.cli.gate;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.checks.run.TestSummary;
 import dev.agwp.cli.client.CallFailed;
+import dev.agwp.cli.client.Json;
 import dev.agwp.cli.client.RemoteCommand;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.client.ShortIds;
 import dev.agwp.cli.output.Table;
+import dev.agwp.sdk.model.Gate;
+import dev.agwp.sdk.model.GateCheck;
+import dev.agwp.sdk.nullness.Nullable;
 import dev.agwp.spec.text.DisplayText;
 import dev.agwp.spec.text.InvalidInputException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -32,9 +37,9 @@ final class GatesShow extends RemoteCommand {
   @Override
   protected int run(Server server) {
     String id = name.matches("\\p{XDigit}{32}") ? name.toLowerCase(Locale.ROOT) : newestOfCommit(server);
-    JsonNode gate = server.get("/v1/gates/" + Server.encoded(id));
+    Gate gate = server.api().getGate(id);
     if (json) {
-      out().println(Server.text(gate));
+      out().println(Json.line(gate));
     } else {
       print(gate);
     }
@@ -43,7 +48,7 @@ final class GatesShow extends RemoteCommand {
 
   private String newestOfCommit(Server server) {
     String prefix = commitPrefix();
-    var gates = ShortIds.gatesOfCommit(server, prefix);
+    List<Gate> gates = ShortIds.gatesOfCommit(server, prefix);
     if (gates.isEmpty()) {
       throw new CallFailed(404, "No gate was found for commit " + prefix + ".");
     }
@@ -60,28 +65,37 @@ final class GatesShow extends RemoteCommand {
     }
   }
 
-  private void print(JsonNode gate) {
-    for (String field : List.of("gate_id", "commit", "repository", "branch", "author", "subject_line", "decision")) {
-      if (gate.has(field)) {
-        out().printf("%-12s%s%n", field.replaceFirst("_.*", ""), DisplayText.printable(gate.get(field).asText()));
-      }
-    }
+  private void print(Gate gate) {
+    printField("gate", gate.getGateId());
+    printField("commit", gate.getCommit());
+    printField("repository", gate.getRepository());
+    printField("branch", gate.getBranch());
+    printField("author", gate.getAuthor());
+    printField("subject", gate.getSubjectLine());
+    printField("decision", gate.getDecision());
+    List<GateCheck> checks = Objects.requireNonNullElse(gate.getChecks(), List.of());
     Table table = new Table("CHECK", "STATUS", "TIME", "JOB", "DETAILS").shortenIds("JOB").wrapLastColumn().hide("TIME");
-    gate.path("checks").forEach(check -> table.row(check.path("name").asText(), check.path("status").asText(),
-        check.has("duration_milliseconds") ? DisplayText.length(Duration.ofMillis(check.get("duration_milliseconds").asLong())) : "",
-        check.path("job_id").asText(), details(check)));
+    checks.forEach(check -> table.row(check.getName(), check.getStatus(),
+        Optional.ofNullable(check.getDurationMilliseconds()).map(Duration::ofMillis).map(DisplayText::length).orElse(""),
+        Objects.toString(check.getJobId(), ""), details(check)));
     out().printf("%n%s%n", table.text(command().commandLine().getColorScheme().ansi()));
-    for (JsonNode check : gate.path("checks")) {
-      TestSummary.inResult(check).filter(tests -> tests.failed() > 0).ifPresent(tests -> {
-        out().printf("%nFailed tests of %s:%n", DisplayText.printable(check.path("name").asText()));
+    for (GateCheck check : checks) {
+      TestSummary.inResult(Json.tree(check)).filter(tests -> tests.failed() > 0).ifPresent(tests -> {
+        out().printf("%nFailed tests of %s:%n", DisplayText.printable(check.getName()));
         tests.failureLines().forEach(line -> out().println("  " + DisplayText.printable(line)));
       });
     }
-    out().printf("%n%s%n", DisplayText.printable(gate.path("summary").asText()));
+    out().printf("%n%s%n", DisplayText.printable(gate.getSummary()));
   }
 
-  private static String details(JsonNode check) {
-    return Stream.concat(Stream.of("optional", "flaky").filter(flag -> check.path(flag).asBoolean()), Stream.of(check.path("details").asText()))
+  private void printField(String label, @Nullable String value) {
+    if (value != null) {
+      out().printf("%-12s%s%n", label, DisplayText.printable(value));
+    }
+  }
+
+  private static String details(GateCheck check) {
+    return Stream.of(check.getOptional() ? "optional" : "", check.getFlaky() ? "flaky" : "", Objects.toString(check.getDetails(), ""))
         .filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
   }
 }

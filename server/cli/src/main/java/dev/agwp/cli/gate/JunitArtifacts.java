@@ -1,11 +1,11 @@
 package dev.agwp.cli.gate;
 
-import dev.agwp.sdk.model.Artifact;
 import dev.agwp.checks.run.JunitXml;
 import dev.agwp.checks.run.SignedArtifact;
 import dev.agwp.checks.run.TestCase;
-import dev.agwp.cli.client.Server;
 import dev.agwp.cli.jobs.ArtifactDownload;
+import dev.agwp.sdk.AgwpClient;
+import dev.agwp.sdk.model.Artifact;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,13 +18,13 @@ final class JunitArtifacts {
   private JunitArtifacts() {}
 
   /** Warns if the artifacts have fewer tests than the worker has counted. */
-  static List<TestCase> read(Server server, String jobId, long counted, Consumer<String> messages) {
+  static List<TestCase> read(AgwpClient client, String jobId, long counted, Consumer<String> messages) {
     List<TestCase> tests = new ArrayList<>();
     try {
-      for (Artifact artifact : ArtifactDownload.list(server.api(), jobId)) {
+      for (Artifact artifact : ArtifactDownload.list(client, jobId)) {
         if (SignedArtifact.JUNIT.equals(artifact.getKind())) {
           ByteArrayOutputStream content = new ByteArrayOutputStream();
-          ArtifactDownload.copy(server.api(), artifact, content);
+          ArtifactDownload.copy(client, artifact, content);
           tests.addAll(JunitXml.read(new ByteArrayInputStream(content.toByteArray())));
         }
       }

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.attestation.AttestationDocument;
 import dev.agwp.checks.decision.JobRecords;
 import dev.agwp.checks.verify.CheckStatement;
-import dev.agwp.cli.client.CallFailed;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.jobs.JobsAttestation;
+import dev.agwp.sdk.AgwpException;
+import dev.agwp.sdk.Queries.GetJobLogQuery;
+import dev.agwp.sdk.model.JobError;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +29,7 @@ final class RemoteJobRecords implements JobRecords {
 
   Optional<byte[]> attestation(JsonNode job) {
     return attestations.computeIfAbsent(job.path("job_id").asText(),
-        id -> server.readOnly(() -> JobsAttestation.download(server.api(), id, job.path("attestation_digest").textValue())));
+        id -> JobsAttestation.download(server.api(), id, job.path("attestation_digest").textValue()));
   }
 
   @Override
@@ -37,11 +39,12 @@ final class RemoteJobRecords implements JobRecords {
 
   @Override
   public Optional<String> attemptError(String jobId, long attempt) {
-    return errors.computeIfAbsent("/v1/jobs/" + jobId + "/log?attempt=" + attempt + "&offset=" + END_OF_LOG, path -> {
+    return errors.computeIfAbsent(jobId + " " + attempt, key -> {
       try {
-        return Optional.ofNullable(server.get(path).at("/error/reason").textValue());
-      } catch (CallFailed failed) {
-        if (failed.isNotFound()) {
+        return Optional.ofNullable(server.api().getJobLog(jobId, new GetJobLogQuery().attempt(attempt).offset(END_OF_LOG)).getError())
+            .map(JobError::getReason);
+      } catch (AgwpException failed) {
+        if (server.explain(failed).isNotFound()) {
           return Optional.empty();
         }
         throw failed;

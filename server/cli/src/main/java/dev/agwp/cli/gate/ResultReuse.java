@@ -1,20 +1,28 @@
 package dev.agwp.cli.gate;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.checks.decision.CheckState;
 import dev.agwp.checks.decision.GateDefinition;
 import dev.agwp.checks.decision.GateEvaluation;
 import dev.agwp.checks.decision.JobRecords;
 import dev.agwp.checks.file.Check;
 import dev.agwp.checks.verify.CheckStatement;
+import dev.agwp.cli.client.Json;
 import dev.agwp.cli.client.Server;
+import dev.agwp.sdk.Queries.ListWorkersQuery;
+import dev.agwp.sdk.model.FindReusableResultsRequest;
+import dev.agwp.sdk.model.Job;
+import dev.agwp.sdk.model.ReusableResult;
+import dev.agwp.sdk.model.ReusableResultQuery;
 import dev.agwp.spec.text.DisplayText;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Finds the passes of other commits that have the same inputs as a gate's checks, and decides which earlier passes still hold. */
@@ -22,16 +30,23 @@ final class ResultReuse {
   private static final String UNSANDBOXED = "a local gate without a sandbox runs every check";
   private static final String OTHER_TOOLCHAIN = "its last pass ran with another toolchain";
 
+  /**
+   * The inputs of a check.
+   *
+   * @param received the digests of the artifacts that it receives, by the name of their check
+   */
+  record Inputs(Check check, Map<String, String> received, String digest) {}
+
   private final Server server;
   private final GateDefinition gate;
   private final JobRecords records;
   private final Optional<Duration> maxAge;
   private final boolean unsandboxed;
   private final Optional<String> requiredLabel;
-  private final Map<String, JsonNode> jobs = new HashMap<>();
-  private final Map<String, String> digests = new HashMap<>();
-  /** Why each check that was looked up in vain must run. */
+  // All keyed by the name of the check.
+  private final Map<String, ReusableResult> results = new HashMap<>();
   private final Map<String, String> misses = new HashMap<>();
+  private final Map<String, Inputs> notFound = new HashMap<>();
 
   /** Creates a finder that accepts only jobs with the required label, if there is one. */
   ResultReuse(Server server, GateDefinition gate, JobRecords records, Optional<Duration> maxAge, boolean unsandboxed,
@@ -44,13 +59,18 @@ final class ResultReuse {
     this.requiredLabel = requiredLabel;
   }
 
-  /** Returns the reused jobs, by the name of the check. */
-  Map<String, JsonNode> jobs() {
-    return jobs;
+  /** Returns the reused results, by the name of the check. */
+  Map<String, ReusableResult> results() {
+    return results;
   }
 
-  Optional<String> digest(Check check) {
-    return Optional.ofNullable(digests.get(check.name()));
+  Map<String, JsonNode> jobTrees() {
+    return results.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, result -> Json.tree(result.getValue().getJob())));
+  }
+
+  /** Returns the check's inputs if the server had no result for them. */
+  Optional<Inputs> notFound(Check check) {
+    return Optional.ofNullable(notFound.get(check.name()));
   }
 
   /** Returns why a check is not reused, or nothing if it is or may still be. */
@@ -67,7 +87,7 @@ final class ResultReuse {
   /** Returns why a pass of this commit must run again, by the name of the check. */
   Map<String, String> outdatedPasses(GateEvaluation evaluation) {
     Map<String, String> reasons = new HashMap<>();
-    QueueToolchains toolchains = new QueueToolchains(server);
+    Function<String, List<String>> toolchains = toolchains();
     for (CheckState check : evaluation.checks()) {
       if (!evaluation.hasOwnJob(check.name()) || !evaluation.isSatisfied(check)) {
         continue;
@@ -77,7 +97,7 @@ final class ResultReuse {
         continue;
       }
       evaluation.statement(check.name()).filter(CheckStatement::isSandboxed).ifPresent(statement -> {
-        List<String> current = toolchains.of(check.check().queue());
+        List<String> current = toolchains.apply(check.check().queue());
         if (!current.isEmpty() && !current.contains(statement.toolchain())) {
           reasons.put(check.name(), OTHER_TOOLCHAIN);
         }
@@ -86,53 +106,82 @@ final class ResultReuse {
     return reasons;
   }
 
+  /** Returns a snapshot of the toolchain fingerprints of each queue's current workers, or else of its last one. */
+  private Function<String, List<String>> toolchains() {
+    Map<String, List<String>> byQueue = new HashMap<>();
+    return queue -> byQueue.computeIfAbsent(queue,
+        name -> requireNonNullElse(server.api().listWorkers(new ListWorkersQuery().queue(name).pageSize(1)).getToolchains(), List.of()));
+  }
+
   void exclude(Check check, String reason) {
-    jobs.remove(check.name());
+    results.remove(check.name());
     misses.put(check.name(), reason);
   }
 
   void forget() {
-    jobs.clear();
+    results.clear();
     misses.clear();
+    notFound.clear();
   }
 
-  /** Looks up checks in one call. The checks whose artifacts they receive must have finished. */
-  void lookUp(List<Check> checks, GateEvaluation evaluation) {
-    ObjectNode request = Server.JSON.createObjectNode().put("max_age_seconds", Math.min(maxAge.orElseThrow().toSeconds(), Integer.MAX_VALUE));
-    QueueToolchains toolchains = new QueueToolchains(server);
-    for (Check check : checks) {
-      Map<String, String> received = new HashMap<>();
-      check.files().receives().forEach(name -> evaluation.statement(name).ifPresent(statement -> received.put(name, statement.artifactsDigest())));
-      gate.inputs().of(check, received).ifPresentOrElse(digest -> {
-        digests.put(check.name(), digest);
-        request.withArrayProperty("queries").addObject().put("queue", check.queue()).put("input_digest", digest);
-      }, () -> exclude(check, "the commit is not in this repository, so its inputs are unknown"));
+  /**
+   * Looks up checks in one call. The checks whose artifacts they receive must have finished.
+   *
+   * @return false if none of the checks may be reused
+   */
+  boolean lookUp(List<Check> checks, GateEvaluation evaluation) {
+    List<Check> candidates = checks.stream().filter(check -> obstacle(check).isEmpty()).toList();
+    if (candidates.isEmpty()) {
+      return false;
     }
-    Map<String, JsonNode> found = request.has("queries") ? find(request) : Map.of();
-    for (Check check : checks.stream().filter(each -> obstacle(each).isEmpty()).toList()) {
-      // The digest covers the check's name, so it identifies the query.
-      Optional<JsonNode> job = Optional.ofNullable(found.get(digests.get(check.name())));
-      if (job.isPresent() && !hasRequiredLabel(job.get())) {
-        exclude(check, "its last pass ran with another sandbox or other worker options");
-      } else if (job.isPresent() && evaluation.judge(check, job.get(), records).isEmpty()) {
-        List<String> current = toolchains.of(check.queue());
-        if (records.statement(job.get()).map(CheckStatement::toolchain).filter(current::contains).isPresent()) {
-          jobs.put(check.name(), job.get());
-        } else {
-          exclude(check, current.isEmpty() ? "the server knows no toolchain of the queue's workers" : OTHER_TOOLCHAIN);
-        }
-      } else {
+    List<Inputs> queries = candidates.stream().flatMap(check -> inputs(check, evaluation).stream()).toList();
+    Map<String, ReusableResult> found = find(queries, maxAge.orElseThrow(), false);
+    Function<String, List<String>> toolchains = toolchains();
+    for (Inputs query : queries) {
+      Check check = query.check();
+      ReusableResult result = found.get(query.digest());
+      if (result == null) {
+        notFound.put(check.name(), query);
         exclude(check, "no signed pass of the last " + DisplayText.length(maxAge.orElseThrow()) + " has these inputs");
+      } else {
+        rejection(check, result.getJob(), evaluation, toolchains)
+            .ifPresentOrElse(reason -> exclude(check, reason), () -> results.put(check.name(), result));
       }
     }
+    return true;
   }
 
-  private boolean hasRequiredLabel(JsonNode job) {
-    return requiredLabel.stream().allMatch(label -> Server.items(job, "labels").map(JsonNode::asText).anyMatch(label::equals));
+  private Optional<Inputs> inputs(Check check, GateEvaluation evaluation) {
+    Map<String, String> received = new HashMap<>();
+    check.files().receives().forEach(name -> evaluation.statement(name).ifPresent(statement -> received.put(name, statement.artifactsDigest())));
+    Optional<String> digest = gate.inputs().of(check, received);
+    if (digest.isEmpty()) {
+      exclude(check, "the commit is not in this repository, so its inputs are unknown");
+    }
+    return digest.map(known -> new Inputs(check, received, known));
   }
 
-  private Map<String, JsonNode> find(ObjectNode request) {
-    return Server.items(server.ask("/v1/reusable-results/find", request), "results")
-        .collect(Collectors.toMap(result -> result.path("input_digest").asText(), result -> result.path("job")));
+  /** Returns the server's matches by their input digest, which covers the name of the check. */
+  Map<String, ReusableResult> find(List<Inputs> queries, Duration within, boolean allowUnsandboxed) {
+    if (queries.isEmpty()) {
+      return Map.of();
+    }
+    FindReusableResultsRequest request = new FindReusableResultsRequest().maxAgeSeconds((int) Math.min(within.toSeconds(), Integer.MAX_VALUE))
+        .allowUnsandboxed(allowUnsandboxed)
+        .queries(queries.stream().map(query -> new ReusableResultQuery().queue(query.check().queue()).inputDigest(query.digest())).toList());
+    return server.readOnly(() -> server.api().findReusableResults(request)).getResults().stream()
+        .collect(Collectors.toMap(ReusableResult::getInputDigest, Function.identity()));
+  }
+
+  private Optional<String> rejection(Check check, Job job, GateEvaluation evaluation, Function<String, List<String>> toolchains) {
+    if (!requiredLabel.stream().allMatch(requireNonNullElse(job.getLabels(), List.<String>of())::contains)) {
+      return Optional.of("its last pass ran with another sandbox or other worker options");
+    }
+    JsonNode tree = Json.tree(job);
+    return evaluation.judge(check, tree, records).map(problem -> "its last run passed, but " + DisplayText.printable(problem)).or(() -> {
+      List<String> current = toolchains.apply(check.queue());
+      return current.contains(records.statement(tree).orElseThrow().toolchain()) ? Optional.empty()
+          : Optional.of(current.isEmpty() ? "the server knows no toolchain of the queue's workers" : OTHER_TOOLCHAIN);
+    });
   }
 }

@@ -1,6 +1,7 @@
 package dev.agwp.cli.gate;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.sdk.model.EnqueueJobRequest;
+import dev.agwp.sdk.model.SequenceMode;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -34,8 +35,8 @@ public final class SupersedeOptions {
   }
 
   /** Each check has its own sequence, because the checks of one gate must not cancel each other. */
-  void addTo(ObjectNode job, String checkName) {
-    key.ifPresent(prefix -> job.put("sequence_key", prefix + "/" + checkName).put("sequence_mode", "cancel"));
-    version.ifPresent(number -> job.put("sequence_version", number));
+  void addTo(EnqueueJobRequest job, String checkName) {
+    key.ifPresent(prefix -> job.sequenceKey(prefix + "/" + checkName).sequenceMode(SequenceMode.CANCEL));
+    version.ifPresent(job::sequenceVersion);
   }
 }

@@ -7,6 +7,7 @@ import dev.agwp.checks.git.GitCommit;
 import dev.agwp.checks.git.GitRemote;
 import dev.agwp.checks.git.WorkTree;
 import dev.agwp.checks.verify.Verifier;
+import dev.agwp.cli.client.Json;
 import dev.agwp.cli.client.RemoteCommand;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.gate.GateCommand;
@@ -98,7 +99,7 @@ public final class LandCommand extends RemoteCommand {
     try {
       GitCommit change = GitCommit.resolve(revision);
       LandResult result = land(server, change, verifier, stop);
-      out().println(json ? Server.text(result.json(change, onto)) : DisplayText.printable(result.summary()));
+      out().println(json ? Json.line(result.json(change, onto)) : DisplayText.printable(result.summary()));
       status = result.status().exitStatus();
     } catch (InvalidInputException invalid) {
       err().println(invalid.getMessage());
@@ -119,7 +120,7 @@ public final class LandCommand extends RemoteCommand {
     Landing.Settings settings =
         new Landing.Settings(new Candidates(change, strategy, message), CommitContext.of(change, revision), target, checksPath,
             candidatePrefix, verifier, reuse.maxAge(), maxTries);
-    try (MergeQueue queue = new MergeQueue(server, connect(), target.remote().repositoryName(), target.name(), lease)) {
+    try (MergeQueue queue = new MergeQueue(server, target.remote().repositoryName(), target.name(), lease)) {
       LandResult result = new Landing(server, settings, queue, displays, stop).run();
       // An interrupt would otherwise abort the release of the leases.
       stop.disarm();

@@ -2,7 +2,7 @@ package dev.agwp.cli.land;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.checks.git.GitCommit;
-import dev.agwp.cli.client.Server;
+import dev.agwp.cli.client.Json;
 import dev.agwp.cli.gate.report.CommitResult;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +33,7 @@ record LandResult(Status status, String summary, Optional<GitCommit> commit, Lis
 
   ObjectNode json(GitCommit change, String onto) {
     ObjectNode json =
-        Server.JSON.createObjectNode().put("result", status.name().toLowerCase(Locale.ROOT)).put("change", change.id()).put("onto", onto)
+        Json.MAPPER.createObjectNode().put("result", status.name().toLowerCase(Locale.ROOT)).put("change", change.id()).put("onto", onto)
             .put("summary", summary);
     commit.ifPresent(tip -> json.put("commit", tip.id()));
     conflicts.forEach(file -> json.withArrayProperty("conflicts").add(file));

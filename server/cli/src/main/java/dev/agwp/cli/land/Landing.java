@@ -19,6 +19,7 @@ import dev.agwp.cli.gate.SupersedeOptions;
 import dev.agwp.cli.gate.report.CommitResult;
 import dev.agwp.cli.gate.report.GateDisplay;
 import dev.agwp.cli.gate.report.GateResult;
+import dev.agwp.sdk.AgwpException;
 import dev.agwp.spec.git.GitResult;
 import dev.agwp.spec.text.InvalidInputException;
 import java.time.Duration;
@@ -94,7 +95,8 @@ final class Landing {
           messages.message("Waiting behind " + ahead.size() + (ahead.size() == 1 ? " change: " : " changes: ") + String.join("; ", ahead));
         }
         shown = ahead;
-      } catch (CallFailed failed) {
+      } catch (AgwpException | CallFailed cause) {
+        CallFailed failed = server.explain(cause);
         if (!failed.mayPass() || !server.hasAnswered()) {
           throw failed;
         }

@@ -1,15 +1,18 @@
 package dev.agwp.cli.land;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.cli.client.CallFailed;
 import dev.agwp.cli.client.Server;
+import dev.agwp.sdk.AgwpException;
+import dev.agwp.sdk.Queries.ListLeasesQuery;
+import dev.agwp.sdk.model.AcquireLeaseRequest;
+import dev.agwp.sdk.model.Lease;
+import dev.agwp.sdk.model.ReleaseLeaseRequest;
+import dev.agwp.sdk.model.RenewLeaseRequest;
 import dev.agwp.spec.text.DisplayText;
 import java.text.Normalizer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -32,20 +35,19 @@ final class MergeQueue implements AutoCloseable {
   private final Server server;
   private final String repo;
   private final String holder = "land-" + UUID.randomUUID();
-  private final Duration ttl;
-  private final List<JsonNode> leases = new CopyOnWriteArrayList<>();
+  private final int ttlSeconds;
+  private final List<Lease> leases = new CopyOnWriteArrayList<>();
   private final ScheduledExecutorService renewer = Executors.newSingleThreadScheduledExecutor();
-  private Optional<JsonNode> ticket = Optional.empty();
-  private Optional<JsonNode> turn = Optional.empty();
+  private Optional<Lease> ticket = Optional.empty();
+  private Optional<Lease> turn = Optional.empty();
 
-  /** @param background a second client, because a client serves one thread */
-  MergeQueue(Server server, Server background, String repository, String branch, Duration ttl) {
+  MergeQueue(Server server, String repository, String branch, Duration ttl) {
     String name = repository + "/" + branch;
     this.server = server;
     this.repo = "agwp-land/" + name.substring(Math.max(0, name.length() - MAX_NAME_LENGTH)).replaceAll("[^A-Za-z0-9._:/@-]", "-");
-    this.ttl = ttl;
+    this.ttlSeconds = (int) Math.min(ttl.toSeconds(), Integer.MAX_VALUE);
     long period = ttl.toMillis() / 4;
-    var unused = renewer.scheduleWithFixedDelay(() -> leases.forEach(lease -> renew(background, lease)), period, period, TimeUnit.MILLISECONDS);
+    var unused = renewer.scheduleWithFixedDelay(() -> leases.forEach(this::renew), period, period, TimeUnit.MILLISECONDS);
   }
 
   /**
@@ -64,12 +66,12 @@ final class MergeQueue implements AutoCloseable {
       String text = Normalizer.normalize(DisplayText.printable(description), Normalizer.Form.NFC).replaceAll("[/\\\\]", " ");
       ticket = Optional.of(acquire("tickets/" + holder + "/" + text.replaceFirst("(.{" + MAX_DESCRIPTION_LENGTH + "}).+", "$1"), "ticket"));
     }
-    List<String> ahead = ahead(ticket.get().path("fencing_token").asLong());
+    List<String> ahead = ahead(ticket.get().getFencingToken());
     try {
       turn = ahead.isEmpty() ? Optional.of(acquire(TURN, TURN)) : Optional.empty();
       return ahead;
-    } catch (CallFailed failed) {
-      if (!failed.isConflict()) {
+    } catch (AgwpException failed) {
+      if (!server.explain(failed).isConflict()) {
         throw failed;
       }
       return List.of("the change that is landing now");
@@ -78,62 +80,55 @@ final class MergeQueue implements AutoCloseable {
 
   /** Returns false only if the server says that another lander has taken the turn. */
   boolean hasTurn() {
-    return turn.isPresent() && renew(server, turn.get());
+    return turn.isPresent() && renew(turn.get());
   }
 
   /** Leases are listed newest first, with all past ones. No ticket was live before that of the latest turn, so the search ends there. */
   private List<String> ahead(long token) {
     Deque<String> ahead = new ArrayDeque<>();
     Optional<String> latestTurn = Optional.empty();
-    Iterator<JsonNode> all = server.list("/v1/leases?page_size=100&repo=" + Server.encoded(repo), "leases").iterator();
-    while (all.hasNext()) {
-      JsonNode lease = all.next();
-      String path = lease.at("/paths/0").asText();
+    for (Lease lease : server.api().listLeasesAll(new ListLeasesQuery().repo(repo).pageSize(100))) {
+      String path = lease.getPaths().get(0);
       if (path.equals(TURN)) {
-        latestTurn = latestTurn.or(() -> Optional.of(lease.path("holder").asText()));
+        latestTurn = latestTurn.or(() -> Optional.of(lease.getHolder()));
         continue;
       }
-      if (lease.path("state").asText().equals("held") && lease.path("fencing_token").asLong() < token) {
+      if (lease.getState().equals("held") && lease.getFencingToken() < token) {
         ahead.push(path.substring(path.lastIndexOf('/') + 1));
       }
-      if (latestTurn.equals(Optional.of(lease.path("holder").asText()))) {
+      if (latestTurn.equals(Optional.of(lease.getHolder()))) {
         break;
       }
     }
     return List.copyOf(ahead);
   }
 
-  private JsonNode acquire(String path, String requestId) {
-    ObjectNode request =
-        Server.JSON.createObjectNode().put("repo", repo).put("holder", holder).put("ttl_seconds", ttl.toSeconds()).put("request_id", requestId);
-    request.putArray("paths").add(path);
-    JsonNode lease = server.ask("/v1/leases", request);
+  private Lease acquire(String path, String requestId) {
+    Lease lease = server.api()
+        .acquireLease(new AcquireLeaseRequest().repo(repo).holder(holder).paths(List.of(path)).ttlSeconds(ttlSeconds).requestId(requestId));
     leases.add(lease);
     return lease;
   }
 
-  private boolean renew(Server client, JsonNode lease) {
+  private boolean renew(Lease lease) {
     try {
-      call(client, lease, "renew", Server.JSON.createObjectNode().put("ttl_seconds", ttl.toSeconds()));
+      server.api().renewLease(lease.getLeaseId(),
+          new RenewLeaseRequest().holder(holder).fencingToken(lease.getFencingToken()).ttlSeconds(ttlSeconds));
       return true;
-    } catch (CallFailed failed) {
+    } catch (AgwpException | CallFailed cause) {
+      CallFailed failed = server.explain(cause);
       return !failed.isConflict() && !failed.isNotFound();
     }
-  }
-
-  private void call(Server client, JsonNode lease, String operation, ObjectNode request) {
-    client.ask("/v1/leases/" + lease.path("lease_id").asText() + "/" + operation,
-        request.put("holder", holder).set("fencing_token", lease.get("fencing_token")));
   }
 
   /** Releases the turn before the ticket, so that the next lander finds the turn free. */
   @Override
   public void close() {
     renewer.shutdownNow();
-    for (JsonNode lease : Stream.concat(turn.stream(), ticket.stream()).toList()) {
+    for (Lease lease : Stream.concat(turn.stream(), ticket.stream()).toList()) {
       try {
-        call(server, lease, "release", Server.JSON.createObjectNode());
-      } catch (CallFailed failed) {
+        server.api().releaseLease(lease.getLeaseId(), new ReleaseLeaseRequest().holder(holder).fencingToken(lease.getFencingToken()));
+      } catch (AgwpException | CallFailed failed) {
         // The lease is lost already, or expires by itself.
       }
     }

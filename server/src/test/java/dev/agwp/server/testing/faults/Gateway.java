@@ -23,7 +23,7 @@ public final class Gateway implements AutoCloseable {
   /** In place of a status: the connection breaks. */
   public static final int BREAKS = 0;
 
-  private final URI server;
+  private volatile URI server;
   private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final HttpServer listener;
@@ -51,6 +51,11 @@ public final class Gateway implements AutoCloseable {
   /** @param calls is asked with the method, the path and the body of each, before it is passed on; it may wait */
   public void answers(Predicate<String> calls, int status, String body) {
     instead = new Instead(calls, status, body);
+  }
+
+  /** Sends further calls to another server. */
+  public void switchTo(Api api) {
+    server = api.base();
   }
 
   /** Makes the responses look like those of a 1.x server. */

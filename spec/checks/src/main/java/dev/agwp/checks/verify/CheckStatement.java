@@ -79,6 +79,10 @@ public final class CheckStatement {
     return fields.at("/execution/toolchain").asText();
   }
 
+  public String inputDigest() {
+    return digest(fields.path("input_digest"));
+  }
+
   /** Returns the commit that the check ran for, if that is another one. */
   public Optional<GitCommit> reusedFrom(GitCommit commit) {
     return subjects.contains(commit.subject()) ? Optional.empty()
@@ -161,7 +165,7 @@ public final class CheckStatement {
       return Optional.of(difference);
     }
     Optional<String> digest = inputs.of(expected, received());
-    return inputs.matches(expected, received(), digest(fields.path("input_digest"))) ? Optional.empty()
+    return inputs.matches(expected, received(), inputDigest()) ? Optional.empty()
         : Optional.of(difference + (digest.isPresent() ? ", and the inputs differ" : ", and its inputs are not in this repository"));
   }
 
