@@ -164,7 +164,7 @@ public class AgwpClient extends Operations implements AutoCloseable {
             + "; use https, or allow it (allowInsecureToken, --allow-insecure-token)");
       }
       boolean staysHere = token != null && !insecureToken && server.getScheme().equals("http");
-      Connections connections = ClientOptions.connections(connectTimeout, sslContext, staysHere);
+      Connections connections = ClientOptions.connections(server, connectTimeout, sslContext, staysHere);
       connections.onResponse(responseListener);
       return new AgwpClient(new Transport(server, connections, new Bearer(token), json, requestTimeout, triesMax,
           new ServerVersionCheck(checksVersionBeforeChanges)));

@@ -10,7 +10,8 @@ import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import dev.agwp.sdk.model.Job;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
+import java.util.Collections;
+import java.util.List;
 
 /** Reads whatever payload a server has taken. One that could not be read would cost all jobs of its claim their attempt. */
 final class Answers {
@@ -21,13 +22,12 @@ final class Answers {
       .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
       .streamReadConstraints(StreamReadConstraints.builder().maxNumberLength(PAYLOAD_BYTES_MAX).maxNameLength(PAYLOAD_BYTES_MAX).build())
       .build();
-  /** Of a message of the contract its first field, such as job_id, which each that is answered must have. */
-  private static final ClassValue<Optional<BeanPropertyDefinition>> FIRST_FIELD = new ClassValue<>() {
+  /** The fields of a message of the contract, in their order; empty for any other type. */
+  private static final ClassValue<List<BeanPropertyDefinition>> FIELDS = new ClassValue<>() {
     @Override
-    protected Optional<BeanPropertyDefinition> computeValue(Class<?> type) {
-      return !type.getPackageName().equals(Job.class.getPackageName()) ? Optional.empty()
-          : Transport.JSON.getSerializationConfig().introspect(Transport.JSON.constructType(type)).findProperties().stream().findFirst()
-              .filter(BeanPropertyDefinition::isRequired);
+    protected List<BeanPropertyDefinition> computeValue(Class<?> type) {
+      return !type.getPackageName().equals(Job.class.getPackageName()) ? List.of()
+          : Transport.JSON.getSerializationConfig().introspect(Transport.JSON.constructType(type)).findProperties();
     }
   };
 
@@ -35,10 +35,16 @@ final class Answers {
 
   /** The <code>{"status": "ok"}</code> of a gateway is no job. Other fields are not asked for: an older server may lack them. */
   static void requireFirstField(Object message) throws JsonMappingException {
-    BeanPropertyDefinition first = FIRST_FIELD.get(message.getClass()).orElse(null);
+    BeanPropertyDefinition first = FIELDS.get(message.getClass()).stream().findFirst().filter(BeanPropertyDefinition::isRequired).orElse(null);
     if (first != null && first.getAccessor().getValue(message) == null) {
       throw new JsonMappingException(null, "missing field " + first.getName());
     }
+  }
+
+  /** Returns an object with at least this field of the message. Serializing a whole page only to find its token would double the cost of a list. */
+  static Object onlyField(Object message, String name) {
+    return FIELDS.get(message.getClass()).stream().filter(field -> field.getName().equals(name)).findFirst()
+        .<Object>map(field -> Collections.singletonMap(name, field.getAccessor().getValue(message))).orElse(message);
   }
 
   static <T> T read(ObjectMapper mapper, byte[] json, Class<T> type) throws IOException {

@@ -193,7 +193,8 @@ public final class Call<T> {
    * @throws NoAnswerException when it would be this read again, and so for ever
    */
   public @Nullable Call<T> after(T page, String next, String parameter) {
-    JsonNode value = valuesAt(page, next).reduce((earlier, later) -> later).filter(Call::isGiven).orElse(null);
+    JsonNode value = valuesAt(Answers.onlyField(page, next.replaceFirst("\\..*", "")), next).reduce((earlier, later) -> later)
+        .filter(Call::isGiven).orElse(null);
     if (value == null) {
       return null;
     }

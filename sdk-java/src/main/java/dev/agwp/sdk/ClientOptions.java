@@ -5,6 +5,7 @@ import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 
 /** What the options of a client must be, and the connections that they make. */
 final class ClientOptions {
@@ -44,11 +45,14 @@ final class ClientOptions {
    * @param sslContext null for what the Java runtime trusts
    * @param staysHere whether no proxy of the Java runtime may see what is sent
    */
-  static Connections connections(Duration connectTimeout, SSLContext sslContext, boolean staysHere) {
+  static Connections connections(URI server, Duration connectTimeout, SSLContext sslContext, boolean staysHere) {
     // The server speaks HTTP/1.1 only; offering more costs a header on every request.
     HttpClient.Builder http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(connectTimeout)
         .executor(Threads.orCaller("agwp-http"));
-    if (sslContext != null) {
+    if (server.getScheme().equals("http")) {
+      // The client follows no redirect, so it never uses TLS.
+      http.sslContext(LazyTls.CONTEXT).sslParameters(new SSLParameters());
+    } else if (sslContext != null) {
       http.sslContext(sslContext);
     }
     if (staysHere) {

@@ -53,6 +53,15 @@ final class ServerVersionCheckTest {
   }
 
   @Test
+  void check_before_changes_keeps_a_change_from_an_old_server() {
+    try (AgwpClient careful = AgwpClient.builder(server.uri()).checkVersionBeforeChanges().build()) {
+      assertThatThrownBy(() -> careful.cancelJob("j")).hasMessage("cancelJob" + TOO_OLD);
+    }
+
+    assertThat(paths()).containsExactly("/");
+  }
+
+  @Test
   void later_calls_are_not_sent_until_the_server_is_upgraded() {
     assertThatThrownBy(this::enqueue).hasMessageEndingWith(APPLIED);
     assertThatThrownBy(() -> client.withTriesMax(1).async().cancelJob("j").join()).cause().hasMessage("cancelJob" + TOO_OLD);
