@@ -15,23 +15,32 @@ import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.io.IOException;
 import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
+import java.time.format.ResolverStyle;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Converts a user's JSON to a request of the SDK. Rejects a value that Jackson would change to fit the field, such as 1.5 for an integer. */
 public final class Requests {
+  /** RFC 3339, and the forms of {@code date} and {@code git log} that the server accepts too: a space for the T, and an offset such as +0200. */
+  private static final DateTimeFormatter TIMESTAMP = new DateTimeFormatterBuilder().parseCaseInsensitive().append(DateTimeFormatter.ISO_LOCAL_DATE)
+      .appendPattern("['T'][ ]").append(DateTimeFormatter.ISO_LOCAL_TIME).appendPattern("[ ][XXX][X]").toFormatter(Locale.ROOT)
+      .withResolverStyle(ResolverStyle.STRICT);
   private static final ObjectMapper STRICT = strictMapper();
 
   private Requests() {}
 
   /**
-   * Returns the request. It keeps unknown fields, and sends them to the server.
+   * Returns the request.
    *
    * @throws IllegalArgumentException with a message such as "priority must be an integer"
    */
@@ -41,8 +50,9 @@ public final class Requests {
     } catch (JsonMappingException invalid) {
       String field = invalid.getPath().stream().map(step -> step.getFieldName() == null ? "[" + step.getIndex() + "]" : "." + step.getFieldName())
           .collect(Collectors.joining()).replaceFirst("^\\.", "");
-      String rule = invalid instanceof MismatchedInputException mismatch && mismatch.getTargetType() != null
-          ? "must be " + describe(mismatch.getTargetType()) : "is out of range";
+      String rule = invalid instanceof UnrecognizedPropertyException ? "is not a known field"
+          : invalid instanceof MismatchedInputException mismatch && mismatch.getTargetType() != null ? "must be " + describe(mismatch.getTargetType())
+          : "is out of range";
       throw new IllegalArgumentException((field + " " + rule).strip(), invalid);
     } catch (JsonProcessingException invalid) {
       throw new IllegalArgumentException(invalid.getOriginalMessage(), invalid);
@@ -79,7 +89,7 @@ public final class Requests {
     @Override
     public OffsetDateTime deserialize(JsonParser parser, DeserializationContext context) throws IOException {
       try {
-        return OffsetDateTime.parse(parser.getText());
+        return OffsetDateTime.parse(parser.getText(), TIMESTAMP);
       } catch (DateTimeParseException invalid) {
         throw MismatchedInputException.from(parser, OffsetDateTime.class, invalid.getMessage());
       }
