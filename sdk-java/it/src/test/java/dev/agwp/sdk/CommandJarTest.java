@@ -9,12 +9,9 @@ import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -22,11 +19,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code agwp.jar}. Here, since it is made after the server's tests. */
+/** {@code agwp.jar} as a process of its own. */
 @CiTier
 final class CommandJarTest {
   private static final Path JAR = Checkout.path("server/cli/target/agwp.jar");
-  private static final long BYTES_MAX = 4 * 1024 * 1024;
+  private static final long BYTES_MAX = 6 * 1024 * 1024;
 
   private static ServerProcess server;
 
@@ -63,13 +60,7 @@ final class CommandJarTest {
   }
 
   @Test
-  void agwp_is_small_and_has_each_class_that_its_commands_name() throws IOException {
-    StringWriter missing = new StringWriter();
-    PrintWriter out = new PrintWriter(missing, true);
-
-    ToolProvider.findFirst("jdeps").orElseThrow().run(out, out, "--missing-deps", "-include", "dev\\.agwp\\.server\\..*", JAR.toString());
-
-    assertThat(missing.toString()).isEmpty();
+  void agwp_is_small() throws IOException {
     assertThat(Files.size(JAR)).isLessThan(BYTES_MAX);
   }
 

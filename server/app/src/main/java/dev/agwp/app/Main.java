@@ -23,6 +23,7 @@ import dev.agwp.cli.queues.QueuesCommand;
 import dev.agwp.cli.queues.WorkersCommand;
 import dev.agwp.cli.schedules.SchedulesCommand;
 import dev.agwp.cli.webhooks.WebhooksCommand;
+import dev.agwp.sdk.worker.Arguments;
 import dev.agwp.server.http.RsaKeys;
 import java.util.List;
 import picocli.CommandLine;
@@ -69,7 +70,7 @@ public final class Main implements Runnable {
     // Before DirectOption, whose --db must come from the command line.
     Configuration.addTo(all, () -> CommandSpec.forAnnotatedObject(ServeCommand.class));
     DirectOption.addTo(all);
-    return all.setParameterExceptionHandler((error, arguments) -> Agwp.wrongUsage(Configuration.withSources(error), arguments));
+    return all.setParameterExceptionHandler((error, arguments) -> Arguments.reportUsageError(Configuration.withSources(error), arguments));
   }
 
   private static String name(Class<?> command) {

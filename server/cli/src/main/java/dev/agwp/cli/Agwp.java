@@ -13,17 +13,17 @@ import dev.agwp.cli.queues.WorkersCommand;
 import dev.agwp.cli.schedules.SchedulesCommand;
 import dev.agwp.cli.verify.VerifyCommand;
 import dev.agwp.cli.webhooks.WebhooksCommand;
+import dev.agwp.sdk.worker.Arguments;
 import dev.agwp.spec.text.LocaleCharset;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExecutionStrategy;
-import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** The command {@code agwp}: of all commands those that need no more than a server to call (ADR-0043). */
 @Command(
@@ -36,23 +36,28 @@ import picocli.CommandLine.ParameterException;
         DoctorCommand.class, CompletionCommand.class},
     footer = {"", "For direct database access (--db, token, key, audit verify), use agwp-server."})
 public final class Agwp {
-  /** How a URL begins that may hold a password. */
-  private static final Pattern WITH_PASSWORD = Pattern.compile("postgres(ql)?:|jdbc:(?!sqlite)\\w+:|://(?=[^/]*@)");
   /** EX_IOERR of sysexits.h: 1 would say of an audit log that it is forged. */
   private static final int OUTPUT_LOST = 74;
-  private static final String IS_UNREADABLE = " contains characters that this locale cannot represent; set LC_ALL=C.UTF-8.";
 
   private Agwp() {}
 
   public static void main(String[] args) {
     InternalErrors.handleInCurrentThread();
-    runAndExit(InternalErrors.handleIn(new CommandLine(new Agwp())).setParameterExceptionHandler(Agwp::wrongUsage), args);
+    runAndExit(InternalErrors.handleIn(commandLine(args)).setParameterExceptionHandler(Arguments::reportUsageError), args);
+  }
+
+  /** Constructs only the command that the first argument names, because reading the options of all commands slows start-up. */
+  private static CommandLine commandLine(String[] args) {
+    return Stream.of(Agwp.class.getAnnotation(Command.class).subcommands())
+        .filter(command -> args.length > 0 && command != CompletionCommand.class && command.getAnnotation(Command.class).name().equals(args[0]))
+        .findFirst().map(command -> new CommandLine(CommandSpec.create().name("agwp")).addSubcommand(command))
+        .orElseGet(() -> new CommandLine(new Agwp()));
   }
 
   public static void runAndExit(CommandLine commandLine, String[] args) {
     if (LocaleCharset.hasDamaged(System.getProperty("user.dir") + System.getenv("AGWP_DB"))) {
       // No refusal: much works all the same.
-      commandLine.getErr().println("Warning: file names may be wrong, because the working directory or AGWP_DB" + IS_UNREADABLE);
+      commandLine.getErr().println("Warning: file names may be wrong, because the working directory or AGWP_DB" + Arguments.IS_UNREADABLE);
     }
     exitIfUnreadable(commandLine, List.of(args));
     IExecutionStrategy run = commandLine.getExecutionStrategy();
@@ -71,9 +76,7 @@ public final class Agwp {
   }
 
   private static void exitIfUnreadable(CommandLine commandLine, List<String> args) {
-    if (args.stream().anyMatch(LocaleCharset::hasDamaged)) {
-      // Not quoted: it may be the URL of a database.
-      commandLine.getErr().println("An argument" + IS_UNREADABLE);
+    if (Arguments.reportUnreadable(commandLine, args)) {
       System.exit(CommandLine.ExitCode.USAGE);
     }
   }
@@ -85,23 +88,6 @@ public final class Agwp {
     } catch (IOException hasNoPosition) {
       return false;
     }
-  }
-
-  /** The whole help text would push the one line that matters off the screen. */
-  public static int wrongUsage(ParameterException wrong, String[] args) {
-    // What is not understood is quoted, and a URL may hold a password.
-    wrong.getCommandLine().getErr().println(withoutPasswords(wrong.getMessage(), args));
-    wrong.getCommandLine().getErr().println("See " + wrong.getCommandLine().getCommandSpec().qualifiedName() + " --help.");
-    return CommandLine.ExitCode.USAGE;
-  }
-
-  private static String withoutPasswords(String message, String[] args) {
-    String shown = message;
-    for (String arg : args) {
-      Matcher url = WITH_PASSWORD.matcher(arg);
-      shown = url.find() ? shown.replace(arg.substring(url.start()), url.group() + "...") : shown;
-    }
-    return shown;
   }
 
   @Command(name = "audit", mixinStandardHelpOptions = true, description = "Reads the audit log.", subcommands = AuditList.class)

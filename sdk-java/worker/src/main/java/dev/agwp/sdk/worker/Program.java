@@ -1,11 +1,7 @@
 package dev.agwp.sdk.worker;
 
-import dev.agwp.spec.text.LocaleCharset;
-import java.io.PrintWriter;
-import java.util.Arrays;
-import java.util.Optional;
+import java.util.List;
 import picocli.CommandLine;
-import picocli.CommandLine.ParameterException;
 
 /** How a program that runs another one reads its arguments, most of which are the other one's. */
 final class Program {
@@ -21,10 +17,8 @@ final class Program {
         // Of the program that is run: curl has -d @FILE.
         .setExpandAtFiles(false)
         .setExitCodeExceptionMapper(failure -> UNFORESEEN)
-        .setParameterExceptionHandler(Program::wrongUsage);
-    Optional<String> unreadable = Arrays.stream(args).filter(LocaleCharset::hasDamaged).findFirst();
-    if (unreadable.isPresent()) {
-      program.getErr().println("'" + unreadable.get() + "' contains characters that this locale does not support; set LC_ALL=C.UTF-8.");
+        .setParameterExceptionHandler(Arguments::reportUsageError);
+    if (Arguments.reportUnreadable(program, List.of(args))) {
       return CommandLine.ExitCode.USAGE;
     }
     try {
@@ -33,13 +27,5 @@ final class Program {
       failure.printStackTrace(program.getErr());
       return UNFORESEEN;
     }
-  }
-
-  // The whole help text would push the one line that matters off the screen.
-  private static int wrongUsage(ParameterException wrong, String[] args) {
-    PrintWriter err = wrong.getCommandLine().getErr();
-    err.println(wrong.getMessage());
-    err.println("See " + wrong.getCommandLine().getCommandName() + " --help.");
-    return CommandLine.ExitCode.USAGE;
   }
 }
