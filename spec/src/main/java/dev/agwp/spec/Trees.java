@@ -2,35 +2,36 @@ package dev.agwp.spec;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
+import dev.agwp.spec.text.TreeReader;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.regex.Pattern;
-import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.events.ScalarEvent;
 
-/** YAML and JSON as Jackson's trees, without an ObjectMapper: setting one up takes as long as reading a contract. */
-public final class Trees {
-  private static final int CHARACTERS_MAX = 64 * 1024 * 1024;
+/**
+ * OpenAPI documents and contract-diff's own files as Jackson's trees. Scalars follow YAML 1.1, as they do in client generators. There is no
+ * ObjectMapper, because setting one up takes as long as reading a contract.
+ */
+public final class Trees extends TreeReader {
+  private static final int MAX_CHARACTERS = 64 * 1024 * 1024;
+  private static final int MAX_VALUES = 2_500_000;
+  private static final int MAX_DEPTH = 1000;
   /** YAML may begin with a brace too. */
   private static final Pattern JSON_BEGINS = Pattern.compile("\\s*\\{\\s*[\"}]");
-  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-  private static final JsonFactory JSON = JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+  private static final JsonFactory JSON = new JsonFactory();
 
-  private final JsonParser parser;
   private final Listener listener;
+  /** The source text of each decimal number under the key {@code version}. */
+  private final IdentityHashMap<JsonNode, String> decimals = new IdentityHashMap<>();
 
   private Trees(JsonParser parser, Listener listener) {
-    this.parser = parser;
+    super(parser, MAX_VALUES, MAX_DEPTH);
     this.listener = listener;
   }
 
@@ -54,26 +55,13 @@ public final class Trees {
     return parse(text, JSON_BEGINS.matcher(text).lookingAt(), listener);
   }
 
-  /** As {@link #yaml}, but a syntax error is an IllegalArgumentException with the line and the cause. */
+  /** As {@link #value}, but always reads YAML. Returns a missing node for an empty text. */
   public static JsonNode parseYaml(String text) {
     return parse(text, false, Listener.NONE);
   }
 
-  private static JsonNode parse(String text, boolean isJson, Listener listener) {
-    try {
-      return isJson ? read(JSON, text, listener) : Yaml.read(text, listener);
-    } catch (IOException malformed) {
-      throw new IllegalArgumentException((isJson ? "not JSON: " : "not YAML: ") + SyntaxErrors.describe(malformed, text), malformed);
-    }
-  }
-
-  /** A missing node for an empty text. */
-  public static JsonNode yaml(String text) throws IOException {
-    return Yaml.read(text, Listener.NONE);
-  }
-
   public static JsonNode json(String text) throws IOException {
-    return read(JSON, text, Listener.NONE);
+    return new Trees(JSON.createParser(text), Listener.NONE).tree();
   }
 
   /** What {@code toString} of the tree gives. */
@@ -88,101 +76,68 @@ public final class Trees {
     return text.toString();
   }
 
-  /** Not loaded by a server, which reads no YAML. */
-  private static final class Yaml {
-    private static final JsonFactory FORMAT =
-        YAMLFactory.builder().loaderOptions(limits()).enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+  private static JsonNode parse(String text, boolean isJson, Listener listener) {
+    try {
+      return new Trees(isJson ? JSON.createParser(text) : yaml11(text, MAX_CHARACTERS), listener).tree();
+    } catch (IOException malformed) {
+      Problem problem = Problem.of(malformed, text);
+      String position = problem.line() <= 0 ? "" : "line " + problem.line() + (problem.column() <= 0 ? "" : ", column " + problem.column()) + ": ";
+      throw new IllegalArgumentException((isJson ? "not JSON: " : "not YAML: ") + position + problem.cause(), malformed);
+    }
+  }
 
-    private static JsonNode read(String text, Listener listener) throws IOException {
-      boolean[] hasAliasOrMerge = {YamlAliases.mayHaveMergeTag(text)};
-      JsonNode asWritten = Trees.read(FORMAT, text, parser -> {
-        hasAliasOrMerge[0] |= ((YAMLParser) parser).isCurrentAlias() || YamlAliases.isMergeKey(parser);
-        listener.at(parser);
-      });
-      // Most documents have none of these, and reading them twice takes time.
-      String writtenOut = hasAliasOrMerge[0] ? YamlAliases.writtenOut(text, limits()) : text;
-      JsonNode tree = writtenOut.equals(text) ? asWritten : Trees.read(FORMAT, writtenOut, Listener.NONE);
-      if (hasAliasOrMerge[0]) {
-        YamlAliases.merge(tree);
+  /** The version 1.10, of a document or in a list of accepted breaks, is not the number 1.1. */
+  private JsonNode tree() throws IOException {
+    JsonNode root = unshared(read());
+    for (JsonNode versioned : root.isArray() ? root : List.of(root.path("info"))) {
+      if (versioned instanceof ObjectNode object && decimals.containsKey(object.get("version"))) {
+        object.put("version", decimals.get(object.get("version")));
       }
-      return tree;
     }
-
-    private static LoaderOptions limits() {
-      LoaderOptions limits = new LoaderOptions();
-      limits.setCodePointLimit(CHARACTERS_MAX);
-      return limits;
-    }
+    return root;
   }
 
-  private static JsonNode read(JsonFactory format, String text, Listener listener) throws IOException {
-    try (JsonParser parser = format.createParser(text)) {
-      Trees reader = new Trees(parser, listener);
-      JsonNode tree = reader.next() == null ? NODES.missingNode() : reader.value();
-      if (parser.nextToken() != null) {
-        throw new JsonParseException(parser, "the file contains more than one document");
-      }
-      return tree;
-    }
+  @Override
+  protected void onToken() throws IOException {
+    listener.at(parser);
   }
 
-  private JsonToken next() throws IOException {
-    if (parser.nextToken() != null) {
-      listener.at(parser);
-    }
-    return parser.currentToken();
-  }
-
-  /** The parser limits how deep this goes. */
-  private JsonNode value() throws IOException {
+  @Override
+  protected JsonNode scalar(JsonNode parent, String key) throws IOException {
     return switch (parser.currentToken()) {
-      case START_OBJECT -> members();
-      case START_ARRAY -> elements();
-      case VALUE_NUMBER_INT -> integer();
-      case VALUE_NUMBER_FLOAT -> NODES.numberNode(parser.getDoubleValue());
-      case VALUE_TRUE, VALUE_FALSE -> NODES.booleanNode(parser.getBooleanValue());
+      case VALUE_NUMBER_INT -> switch (parser.getNumberType()) {
+        case INT -> NODES.numberNode(parser.getIntValue());
+        case LONG -> NODES.numberNode(parser.getLongValue());
+        default -> NODES.numberNode(parser.getBigIntegerValue());
+      };
+      case VALUE_NUMBER_FLOAT -> {
+        JsonNode decimal = NODES.numberNode(parser.getDoubleValue());
+        if (key.equals("version")) {
+          decimals.put(decimal, parser.getText());
+        }
+        yield decimal;
+      }
+      case VALUE_TRUE, VALUE_FALSE -> {
+        // In a list or as a constant, yes, no, on and off are meant as words: NO is Norway.
+        boolean isWord = (parent.isArray() || key.equals("const")) && !parser.getText().equalsIgnoreCase(parser.currentToken().asString());
+        yield isWord ? NODES.textNode(parser.getText()) : NODES.booleanNode(parser.getBooleanValue());
+      }
       case VALUE_NULL -> NODES.nullNode();
       case VALUE_EMBEDDED_OBJECT -> NODES.binaryNode(parser.getBinaryValue());
       default -> NODES.textNode(parser.getText());
     };
   }
 
-  private ObjectNode members() throws IOException {
-    ObjectNode object = NODES.objectNode();
-    while (next() != JsonToken.END_OBJECT) {
-      String name = parser.currentName();
-      next();
-      object.set(name, name.equals("const") ? wordOrValue() : name.equals("version") ? version() : value());
+  /** Tools disagree on a quoted, tagged or repeated merge key, so a change behind one could pass unseen. */
+  @Override
+  protected boolean isMerge(ScalarEvent key, JsonNode value, boolean followsMerge) throws IOException {
+    boolean isMerge = value.isContainerNode() && key.getValue().equals("<<");
+    if (value.isContainerNode() && isMerge != super.isMerge(key, value, followsMerge)) {
+      throw error(key, "a merge key must be << without quotes; to use << as a name, write the document as JSON");
     }
-    return object;
-  }
-
-  private ArrayNode elements() throws IOException {
-    ArrayNode list = NODES.arrayNode();
-    while (next() != JsonToken.END_ARRAY) {
-      list.add(wordOrValue());
+    if (isMerge && followsMerge) {
+      throw error(key, "duplicate key <<; merge a list, as in <<: [*a, *b]");
     }
-    return list;
-  }
-
-  /** YAML 1.1 has yes, no, on and off for booleans, and 1.2 has not. In a list, or as a constant, they are meant as words: NO is Norway. */
-  private JsonNode wordOrValue() throws IOException {
-    JsonNode value = value();
-    return value.isBoolean() && !parser.getText().equalsIgnoreCase(value.asText()) ? NODES.textNode(parser.getText()) : value;
-  }
-
-  /** The version 1.10, of a document or in a list of accepted breaks, is not the number 1.1. */
-  private JsonNode version() throws IOException {
-    JsonNode value = value();
-    boolean isVersion = value.isDouble() && parser.getParsingContext().pathAsPointer().toString().matches("/(?:info|\\d+)/version");
-    return isVersion ? NODES.textNode(parser.getText()) : value;
-  }
-
-  private JsonNode integer() throws IOException {
-    return switch (parser.getNumberType()) {
-      case INT -> NODES.numberNode(parser.getIntValue());
-      case LONG -> NODES.numberNode(parser.getLongValue());
-      default -> NODES.numberNode(parser.getBigIntegerValue());
-    };
+    return isMerge;
   }
 }

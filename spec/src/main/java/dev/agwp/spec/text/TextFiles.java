@@ -23,7 +23,7 @@ public final class TextFiles {
   /** Keeps a wrong file from exhausting the heap. */
   private static final int MAX_MEBIBYTES = 16;
   private static final int MAX_BYTES = MAX_MEBIBYTES << 20;
-  private static final String NOT_UTF_8 = "is not UTF-8 text; save it as UTF-8, not as UTF-16 or in a binary format";
+  static final String NOT_UTF_8 = "is not UTF-8 text; save it as UTF-8, not as UTF-16 or in a binary format";
 
   private TextFiles() {}
 
@@ -38,19 +38,12 @@ public final class TextFiles {
 
   /** As {@link #read}, for content from another source, such as git or standard input. */
   public static String decode(byte[] content) throws CharacterCodingException {
-    StringWriter text = new StringWriter(content.length);
-    // The JDK has no reader that skips a byte order mark.
-    try (UnicodeReader reader = new UnicodeReader(new ByteArrayInputStream(content))) {
-      reader.transferTo(text);
-      String decoded = text.toString();
-      // Unmarked UTF-16 is often valid UTF-8, with a NUL beside each character.
-      if (Charset.forName(reader.getEncoding()).equals(StandardCharsets.UTF_8) && decoded.indexOf(0) < 0) {
-        return decoded;
-      }
-      throw new CharacterCodingException();
-    } catch (IOException malformed) {
-      throw new CharacterCodingException();
-    }
+    return decode(content, true);
+  }
+
+  /** As {@link #decode(byte[])}, but also accepts UTF-16 with a byte order mark, as YAML does. */
+  static String decodeYaml(byte[] content) throws CharacterCodingException {
+    return decode(content, false);
   }
 
   /** Decodes a file that is only searched, so it may have any encoding. Malformed bytes become U+FFFD. */
@@ -74,6 +67,22 @@ public final class TextFiles {
       throw failure(file, "is larger than " + MAX_MEBIBYTES + " MiB; is it the right file?");
     }
     return content;
+  }
+
+  private static String decode(byte[] content, boolean onlyUtf8) throws CharacterCodingException {
+    StringWriter text = new StringWriter(content.length);
+    // The JDK has no reader that skips a byte order mark.
+    try (UnicodeReader reader = new UnicodeReader(new ByteArrayInputStream(content))) {
+      reader.transferTo(text);
+      String decoded = text.toString();
+      // Unmarked UTF-16 is often valid UTF-8, with a NUL beside each character.
+      if (decoded.indexOf(0) >= 0 || (onlyUtf8 && !Charset.forName(reader.getEncoding()).equals(StandardCharsets.UTF_8))) {
+        throw new CharacterCodingException();
+      }
+      return decoded;
+    } catch (IOException malformed) {
+      throw new CharacterCodingException();
+    }
   }
 
   private static FileSystemException failure(Path file, String reason) {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.ByteArrayInputStream;
 import org.junit.jupiter.api.Test;
 
 final class YamlExpansionTest {
@@ -37,6 +36,6 @@ final class YamlExpansionTest {
   }
 
   private static YamlDocument read(String yaml) {
-    return YamlDocument.read(new ByteArrayInputStream(yaml.getBytes(UTF_8)), "file.yaml");
+    return YamlDocument.read(yaml.getBytes(UTF_8), "file.yaml");
   }
 }

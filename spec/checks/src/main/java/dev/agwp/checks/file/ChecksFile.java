@@ -14,7 +14,6 @@ import dev.agwp.spec.Contract;
 import dev.agwp.spec.text.InvalidInputException;
 import dev.agwp.spec.text.Suggestions;
 import dev.agwp.spec.text.YamlDocument;
-import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -55,7 +54,7 @@ public final class ChecksFile {
    * @throws InvalidInputException with the name and line of the first error
    */
   public static ChecksFile parse(byte[] content, String name) {
-    return new ChecksFile(YamlDocument.read(new ByteArrayInputStream(content), name));
+    return new ChecksFile(YamlDocument.read(content, name));
   }
 
   /** Returns the checks in the order of the file, except that each follows its dependencies. */

@@ -153,7 +153,7 @@ final class ChecksFileTest {
       checks:|  a: {run: x, optional: true}|  b: {run: x, after: [a]} => 3: check b needs the optional check a to pass
       checks:|  a: {queue: q, payload: {agwp_run_v1: {}}} => 2: payload of check a has a key that starts with agwp_run_
       checks:|  a: {queue: q|  b: {queue: q} => 3: invalid YAML
-      checks: {a: {queue: q}}|---|checks: {b: {queue: q}} => 2: invalid YAML: expected a single document
+      checks: {a: {queue: q}}|---|checks: {b: {queue: q}} => 3: expected a single document
       """)
   void an_error_names_its_line(String lines, String error) {
     assertThatThrownBy(() -> read(lines.replace('|', '\n'))).isInstanceOf(InvalidInputException.class)

@@ -57,7 +57,7 @@ final class RuleCasesTest {
   static List<Case> cases() throws IOException {
     List<Case> cases = new ArrayList<>();
     for (String file : List.of("rule-cases.yaml", "schema-cases.yaml")) {
-      Trees.yaml(Files.readString(Path.of("src/test/resources/dev/agwp/spec/diff", file)))
+      Trees.parseYaml(Files.readString(Path.of("src/test/resources/dev/agwp/spec/diff", file)))
           .forEachEntry((name, fields) -> cases.add(new Case(name, fields)));
     }
     return cases;

@@ -179,7 +179,7 @@ final class ContractDiffCommandTest {
     Path behind = Files.writeString(folder.resolve("behind.yaml"), "openapi: 3.0.3\npaths: {/a: {$ref: other.yaml}}\n");
     Path copy = Files.copy(Path.of(fenced), folder.resolve("copy.yaml"));
     assertRefused("*a is inside the value that it refers to", OLD, aliased.toString());
-    assertRefused("Duplicate", OLD, twice.toString());
+    assertRefused("duplicate key", OLD, twice.toString());
     assertRefused("other.yaml: there is no such file", behind.toString(), OLD);
     assertRefused("there is nothing to compare", OLD, Files.writeString(folder.resolve("empty.yaml"), "openapi: 3.1.0\n").toString());
     assertRefused(folder + ": cannot be read", folder.toString(), OLD);

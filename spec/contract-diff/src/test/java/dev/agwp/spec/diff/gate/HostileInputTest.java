@@ -126,7 +126,7 @@ final class HostileInputTest {
       aliases.append("\nx-%d: &a%d [%s]".formatted(level, level, ("*a" + (level - 1) + ", ").repeat(10)));
     }
 
-    assertThat(compareWith(aliases + "\npaths: {}", "--format=table").errors()).contains("expand to too many values");
+    assertThat(compareWith(aliases + "\npaths: {}", "--format=table").errors()).contains("expand to more than 64000000 characters");
   }
 
   @Test

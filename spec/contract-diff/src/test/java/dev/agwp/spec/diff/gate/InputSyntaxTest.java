@@ -24,7 +24,7 @@ final class InputSyntaxTest {
       old/api.yaml      | a: 1;;;b: c: d       | line 4 | mapping values are not allowed
       new/part.yaml     | a:;  b: 1;;; c: 2    | line 5 | expected <block end>
       new/part.yaml     | a: 1;b: "open;c: 2   | line 2 | quoted scalar
-      new/part.yaml     | a: 1;b: 2;a: 3       | line 3 | Duplicate
+      new/part.yaml     | a: 1;b: 2;a: 3       | line 3 | duplicate key a
       new/part.yaml     | a: 1;b: *missing     | line 2 | has no preceding anchor
       new/part.yaml     | a: 1;b: x\\by         | line 2 | U+0008
       new/part.yaml     | {"a": 1,;"b": 2;"c"} | line 3 | comma
