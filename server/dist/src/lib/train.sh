@@ -10,7 +10,8 @@ fi
 java=$(JAVA_OPTS=--version "$bin/agwp")
 major=$(echo "$java" | sed -En '1s/^[^ ]+ ([0-9]+).*/\1/p')
 scratch=$(mktemp -d)
-trap 'rm -rf "$scratch" "$lib"/*.jsa.$$' EXIT
+server=
+trap '[ -z "$server" ] || { kill "$server" && wait; } || true; rm -rf "$scratch" "$lib"/*.jsa.$$' EXIT
 trap 'exit 1' INT TERM
 cd "$scratch"
 
@@ -57,12 +58,16 @@ END
 sed 's/500/100/; s/paid/sent/; s/a-z/a-f/; s/note:/comment:/; s/The order/An order/' before.yaml > after.yaml
 record 1 contract-diff before.yaml after.yaml
 
-# A local gate loads the HTTP client and the JSON mapper, which the other subcommands also use.
+# A plan loads the HTTP client and the JSON mapper, which the other subcommands also use.
 # shellcheck disable=SC2046 # The output is a list of names.
-unset $(git rev-parse --local-env-vars)
+unset $(git rev-parse --local-env-vars) $(env | grep -Eo '^(AGWP|OTEL)_[A-Z0-9_]+')
 export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
 echo 'checks: {test: {run: exit 0}}' > checks.yaml
 git init --quiet
 git add checks.yaml
 git -c user.name=Training -c user.email=training@example.com commit --quiet --message Training
-record 0 agwp gate --local
+mkfifo address
+"$bin/agwp-server" serve --port 0 > address 2> server.log &
+server=$!
+read -r _ _ _ url < address || { cat server.log >&2; exit 1; }
+record 0 agwp gate --plan --server "$url" checks.yaml
