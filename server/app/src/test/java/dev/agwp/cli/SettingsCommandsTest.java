@@ -71,7 +71,7 @@ final class SettingsCommandsTest {
 
       Ran set = here("schedules", "set", "yearly", "--priority", "7", "--server", gateway.uri().toString());
 
-      assertThat(set.err()).as("the real server receives the field, and reports it").contains("ignored fields", "job.region");
+      assertThat(set.err()).as("the real server receives the field, and reports it").contains("job.region is not a known field");
     }
   }
 
