@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -22,6 +23,8 @@ final class CheckoutGit {
   /** Credential helpers and ssh-agent still work. SSH_ASKPASS keeps ssh away from the terminal where setsid is not installed. */
   private static final Map<String, String> NO_PROMPTS = Map.of("GIT_TERMINAL_PROMPT", "0", "GIT_ASKPASS", "", "GCM_INTERACTIVE", "never",
       "SSH_ASKPASS", "false", "SSH_ASKPASS_REQUIRE", "force");
+  /** As a checkout uses them, these commands start no hook, filter, helper or daemon. */
+  private static final Set<String> CHILDLESS = Set.of("init", "remote", "rev-parse");
 
   private final GitRepository repository;
   private final Duration killGrace;
@@ -85,7 +88,8 @@ final class CheckoutGit {
     command.addAll(options);
     command.addAll(List.of(arguments));
     try (ProcessTree tree = ProcessTree.start(List.of(), command, killGrace, prepare)) {
-      GitResult result = GitProcess.await(tree.process(), new byte[0], GitProcess.TIMEOUT, Duration.ZERO, tree::close);
+      GitResult result = GitProcess.await(tree.process(), new byte[0], GitProcess.TIMEOUT, Duration.ZERO,
+          CHILDLESS.contains(arguments[0]) ? tree::closeChildless : tree::close);
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }

@@ -138,6 +138,15 @@ public final class ProcessTree implements AutoCloseable {
     return process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS) ? OptionalInt.of(process.exitValue()) : OptionalInt.empty();
   }
 
+  /** Closes the tree of a command that starts no other process. If the command has exited, that saves a search of all processes. */
+  public synchronized void closeChildless() {
+    if (!process.isAlive()) {
+      killed = true;
+      Watchdog.forget(mark);
+    }
+    close();
+  }
+
   /** Ends what is left of the tree: asked first, killed soon after. */
   @Override
   public synchronized void close() {

@@ -83,7 +83,7 @@ final class TreeKiller {
     while (true) {
       try {
         Stream<ProcessHandle> strays = ALL_ARE_SEEN ? ProcessHandle.allProcesses().filter(this::isOfTree) : markedAccordingToPs(mark).stream();
-        return found.addAll(Stream.concat(command.stream().flatMap(ProcessHandle::descendants), strays).toList());
+        return found.addAll(Stream.concat(command.stream().filter(ProcessHandle::isAlive).flatMap(ProcessHandle::descendants), strays).toList());
       } catch (RuntimeException noDescriptor) {
         if (System.nanoTime() - untilNanos > 0) {
           throw noDescriptor;
