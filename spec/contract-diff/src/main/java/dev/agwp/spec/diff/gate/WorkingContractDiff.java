@@ -14,7 +14,7 @@ public final class WorkingContractDiff {
 
   /** @param args the folder of releases, the format */
   public static void main(String[] args) throws IOException {
-    Path released = Path.of(args[0]);
+    Path released = Path.of(args[0]).normalize();
     Path newest = releases(released).get(0);
     // Not System.exit: this runs inside of Maven, and whether something breaks is told by the report and decided by the gate.
     ContractDiffCommand.execute(Path.of(""), System.in, System.out, System.err, newest.resolve("openapi.yaml").toString(),
