@@ -199,6 +199,42 @@
       </dependencies>
     </profile>
     <profile>
+      <!-- For compat-tests/mutation/run. This module sees the service's classes and the tests of both modules. -->
+      <id>mutation</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>${pitest.version}</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+                <configuration>
+                  <crossModule>true</crossModule>
+                  <!-- Each new JVM needs many seconds to start its first server, which must not count as a killed mutant. -->
+                  <timeoutConstant>60000</timeoutConstant>
+                  <jvmArgs>
+                    <jvmArg>-Djunit.jupiter.execution.parallel.enabled=false</jvmArg>
+                  </jvmArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <id>aot-cache</id>
       <activation>
         <jdk>[25,)</jdk>
