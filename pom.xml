@@ -368,6 +368,14 @@
                   <exclude>META-INF/versions/*/module-info.class</exclude>
                 </excludes>
               </filter>
+              <filter>
+                <!-- Leaves out 6 MB of algorithms, and the service file through which the JDK would load the provider. -->
+                <artifact>org.bouncycastle:bcprov-jdk18on</artifact>
+                <includes>
+                  <include>org/bouncycastle/asn1/**</include>
+                  <include>org/bouncycastle/util/**</include>
+                </includes>
+              </filter>
             </filters>
           </configuration>
         </plugin>
