@@ -27,7 +27,7 @@ final class InternalErrorsTest {
 
   @Test
   void an_exhausted_heap_exits_with_2() throws IOException {
-    Finished gate = gateWithAliases(5);
+    Finished gate = gate("x-0: [" + "x,".repeat(900_000) + "]");
 
     assertThat(gate.status()).as(gate.output()).isEqualTo(2);
     assertThat(gate.output()).contains("Internal error", "OutOfMemoryError", "JAVA_OPTS");
@@ -46,6 +46,10 @@ final class InternalErrorsTest {
     for (int level = 1; level <= levels; level++) {
       yaml.append("x-%d: &a%d [%s]\n".formatted(level, level, ("*a" + (level - 1) + ", ").repeat(level == 1 ? 50 : 9)));
     }
+    return gate(yaml);
+  }
+
+  private Finished gate(CharSequence yaml) throws IOException {
     Files.writeString(directory.resolve("checks.yaml"), yaml);
     return Command.run(directory, Command.java("-Xmx16m", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), Agwp.class.getName(),
         "gate", "--local", "--commit", "a".repeat(40), "checks.yaml"));
