@@ -5,7 +5,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -18,6 +17,7 @@ import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
@@ -26,6 +26,7 @@ import java.time.format.ResolverStyle;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -74,15 +75,37 @@ public final class Requests {
   }
 
   private static ObjectMapper strictMapper() {
-    SimpleModule module = new SimpleModule().addDeserializer(OffsetDateTime.class, new TimestampReader());
+    SimpleModule module = new SimpleModule().addDeserializer(OffsetDateTime.class, new TimestampReader())
+        .addDeserializer(Integer.class, new IntegerReader<>(Integer.class, BigDecimal::intValueExact))
+        .addDeserializer(Long.class, new IntegerReader<>(Long.class, BigDecimal::longValueExact));
     module.setDeserializerModifier(new StrictEnums());
-    ObjectMapper mapper = Json.MAPPER.copy().disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT).registerModule(module);
-    for (CoercionInputShape shape : List.of(CoercionInputShape.Integer, CoercionInputShape.Float, CoercionInputShape.Boolean)) {
-      mapper.coercionConfigFor(String.class).setCoercion(shape, CoercionAction.Fail);
+    ObjectMapper mapper = Json.MAPPER.copy().registerModule(module);
+    for (CoercionInputShape shape : List.of(CoercionInputShape.Integer, CoercionInputShape.Float, CoercionInputShape.Boolean,
+        CoercionInputShape.String, CoercionInputShape.EmptyString)) {
+      mapper.coercionConfigDefaults().setCoercion(shape, CoercionAction.Fail);
     }
-    mapper.coercionConfigFor(Boolean.class).setCoercion(CoercionInputShape.Integer, CoercionAction.Fail);
-    mapper.coercionConfigDefaults().setCoercion(CoercionInputShape.EmptyString, CoercionAction.Fail);
     return mapper;
+  }
+
+  /** Accepts what the server accepts: a decimal such as 1.0, and a string for a 64-bit field. */
+  private static final class IntegerReader<T> extends JsonDeserializer<T> {
+    private final Class<T> type;
+    private final Function<BigDecimal, T> exactValue;
+
+    IntegerReader(Class<T> type, Function<BigDecimal, T> exactValue) {
+      this.type = type;
+      this.exactValue = exactValue;
+    }
+
+    @Override
+    public T deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+      boolean isNumber = parser.currentToken().isNumeric() || (type == Long.class && parser.getText().matches("-?[0-9]+"));
+      if (!isNumber || new BigDecimal(parser.getText()).stripTrailingZeros().scale() > 0) {
+        throw MismatchedInputException.from(parser, type, "not an integer");
+      }
+      // Jackson wraps the ArithmeticException of an overflow.
+      return exactValue.apply(new BigDecimal(parser.getText()));
+    }
   }
 
   private static final class TimestampReader extends JsonDeserializer<OffsetDateTime> {

@@ -16,9 +16,14 @@ final class RequestsTest {
   @Test
   void request_keeps_exact_numbers_and_nulls() throws JsonProcessingException {
     String json = """
-        {"payload":{"z":1.20,"a":null,"n":12345678901234567.89},"sequence_mode":"wait"}""";
+        {"payload":{"z":1.20,"a":null,"n":12345678901234567.89},"max_attempts":3,"name":"","sequence_mode":"wait"}""";
 
     assertThat(Json.line(request(json))).isEqualTo(json);
+  }
+
+  @Test
+  void integer_may_have_any_form_that_the_server_accepts() throws JsonProcessingException {
+    assertThat(request("{\"priority\": 1.0, \"max_attempts\": \"2\"}")).isEqualTo(new EnqueueJobRequest().priority(1).maxAttempts(2L));
   }
 
   @Test
@@ -38,6 +43,7 @@ final class RequestsTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       {"priority": 1.5}                    | priority must be an integer
+      {"priority": "1"}                    | priority must be an integer
       {"priority": ""}                     | priority must be an integer
       {"priority": 99999999999}            | priority is out of range
       {"nmae": "a"}                        | nmae is not a known field
