@@ -115,12 +115,12 @@ final class AgWorker implements Callable<Integer> {
   @Mixin
   private ExitStatusOptions exitStatuses;
 
-  @Option(names = "--drain", paramLabel = "DURATION", converter = DurationOption.class, defaultValue = "0s",
+  @Option(names = "--drain", paramLabel = "DURATION", converter = DurationOption.GracePeriod.class, defaultValue = "0s",
       description = "On SIGTERM or SIGINT, stop claiming and let running commands finish for up to this time, such as 10m (default: "
           + "${DEFAULT-VALUE}).")
   private Duration drain;
 
-  @Option(names = "--kill-grace", paramLabel = "DURATION", converter = DurationOption.class, defaultValue = "2s",
+  @Option(names = "--kill-grace", paramLabel = "DURATION", converter = DurationOption.GracePeriod.class, defaultValue = "2s",
       description = "Time between SIGTERM and SIGKILL when COMMAND or its child processes are stopped (default: ${DEFAULT-VALUE}).")
   private Duration killGrace;
 

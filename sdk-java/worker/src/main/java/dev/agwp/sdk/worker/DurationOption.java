@@ -6,26 +6,42 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Parses a duration such as {@code 30s} or {@code 10m}. */
-final class DurationOption implements ITypeConverter<Duration> {
+/** Parses a positive duration such as {@code 90d}. */
+public final class DurationOption implements ITypeConverter<Duration> {
   private static final Pattern FORMAT = Pattern.compile("([0-9]{1,8})([smhd])");
-  private static final Duration MAX = Duration.ofDays(30);
 
   @Override
   public Duration convert(String text) {
-    Matcher parts = FORMAT.matcher(text.equals("0") ? "0s" : text);
+    return parse(text, Duration.ofSeconds(1), Duration.ofDays(3650), "a positive integer followed by s, m, h or d, such as 90d");
+  }
+
+  /** Parses a grace period, which may be 0. */
+  static final class GracePeriod implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String text) {
+      return parse(text.equals("0") ? "0s" : text, Duration.ZERO, Duration.ofDays(30), "an integer followed by s, m, h or d, such as 30s");
+    }
+  }
+
+  private static Duration parse(String text, Duration min, Duration max, String rule) {
+    Matcher parts = FORMAT.matcher(text);
     if (parts.matches()) {
-      long count = Long.parseLong(parts.group(1));
-      Duration duration = switch (parts.group(2)) {
-        case "s" -> Duration.ofSeconds(count);
-        case "m" -> Duration.ofMinutes(count);
-        case "h" -> Duration.ofHours(count);
-        default -> Duration.ofDays(count);
-      };
-      if (duration.compareTo(MAX) <= 0) {
+      Duration duration = Duration.parse((parts.group(2).equals("d") ? "P" : "PT") + text);
+      if (duration.compareTo(min) >= 0 && duration.compareTo(max) <= 0) {
         return duration;
       }
     }
-    throw new TypeConversionException("must be an integer followed by s, m, h or d, such as 30s, and at most 30d; got " + text);
+    throw new TypeConversionException("must be " + rule + ", and at most " + format(max) + "; got " + text);
+  }
+
+  /** Returns the duration in the largest unit that represents it exactly. */
+  public static String format(Duration duration) {
+    if (duration.toSecondsPart() != 0) {
+      return duration.toSeconds() + "s";
+    }
+    if (duration.toMinutesPart() != 0) {
+      return duration.toMinutes() + "m";
+    }
+    return duration.toHoursPart() != 0 ? duration.toHours() + "h" : duration.toDays() + "d";
   }
 }

@@ -1,8 +1,8 @@
 package dev.agwp.app.admin;
 
 import dev.agwp.app.direct.DatabaseOption;
-import dev.agwp.cli.input.DurationOption;
 import dev.agwp.cli.output.Table;
+import dev.agwp.sdk.worker.DurationOption;
 import dev.agwp.server.access.Names;
 import dev.agwp.server.access.TokenRow;
 import dev.agwp.server.access.Tokens;

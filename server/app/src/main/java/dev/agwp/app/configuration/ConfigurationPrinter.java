@@ -1,6 +1,6 @@
 package dev.agwp.app.configuration;
 
-import dev.agwp.cli.input.DurationOption;
+import dev.agwp.sdk.worker.DurationOption;
 import dev.agwp.server.caller.Scope;
 import jakarta.annotation.Nullable;
 import java.io.PrintWriter;

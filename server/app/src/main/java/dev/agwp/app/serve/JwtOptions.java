@@ -1,7 +1,7 @@
 package dev.agwp.app.serve;
 
 import dev.agwp.app.admin.ScopeOption;
-import dev.agwp.cli.input.DurationOption;
+import dev.agwp.sdk.worker.DurationOption;
 import dev.agwp.server.access.IssuerEndpoint;
 import dev.agwp.server.access.JwtIssuer;
 import dev.agwp.server.access.RequiredClaims;

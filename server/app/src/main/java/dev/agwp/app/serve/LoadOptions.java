@@ -1,6 +1,6 @@
 package dev.agwp.app.serve;
 
-import dev.agwp.cli.input.DurationOption;
+import dev.agwp.sdk.worker.DurationOption;
 import dev.agwp.server.ServerOptions;
 import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.http.grizzly.Limits;

@@ -1,6 +1,6 @@
 package dev.agwp.app.serve;
 
-import dev.agwp.cli.input.DurationOption;
+import dev.agwp.sdk.worker.DurationOption;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.webhook.Destinations;
 import dev.agwp.server.webhook.Network;

@@ -64,15 +64,7 @@ final class Failures {
       case "internal" -> "The server's log has the cause.";
       default -> "";
     };
-    return new CallFailed(failure.status(), (detail.replaceFirst("\\.?$", ". ") + nextStep).strip(), false, problem());
-  }
-
-  private com.fasterxml.jackson.databind.JsonNode problem() {
-    try {
-      return Json.MAPPER.readTree(failure.getCause() instanceof dev.agwp.sdk.internal.ApiException response ? response.getResponseBody() : "");
-    } catch (JsonProcessingException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
+    return new CallFailed(failure.status(), (detail.replaceFirst("\\.?$", ". ") + nextStep).strip());
   }
 
   private String noResponse() {

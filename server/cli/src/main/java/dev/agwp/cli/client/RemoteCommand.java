@@ -157,7 +157,7 @@ public abstract class RemoteCommand implements Callable<Integer> {
     JsonNode schema = Contract.load().schema(message);
     JsonNode example = schema.path("example");
     try {
-      if (Server.JSON.readTree(argument) instanceof ObjectNode fields) {
+      if (Json.MAPPER.readTree(argument) instanceof ObjectNode fields) {
         List<String> known = schema.path("properties").propertyStream().map(Map.Entry::getKey).toList();
         fields.propertyStream().map(Map.Entry::getKey).filter(field -> !known.contains(field)).findFirst().ifPresent(field -> {
           throw wrong(label + " has no field " + field + "; valid fields: " + String.join(", ", known));

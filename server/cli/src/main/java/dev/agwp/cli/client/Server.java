@@ -1,12 +1,9 @@
 package dev.agwp.cli.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.AgwpException;
 import dev.agwp.sdk.Call;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -15,15 +12,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -106,12 +100,6 @@ public final class Server {
     }
   }
 
-  /** Returns the value of a metric without labels; empty if the metric is missing or the caller may not read metrics. */
-  public OptionalDouble metric(String name) {
-    return metrics().lines().filter(line -> line.startsWith(name + " ")).mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
-        .findFirst();
-  }
-
   /** Returns the metrics in the Prometheus text format, or an empty string if the server or a proxy rejects the request. */
   public String metrics() {
     try {
@@ -160,59 +148,5 @@ public final class Server {
         || (headers.firstValue("X-Request-Id").isPresent() && headers.firstValue("Content-Type").orElse("").contains("json"))) {
       hasAnswered = true;
     }
-  }
-
-  // Untyped calls, for the commands that do not use the generated types.
-
-  public static final JsonMapper JSON = Json.MAPPER;
-
-  public JsonNode get(String path) {
-    return untyped("GET", path, null);
-  }
-
-  public byte[] download(String path) {
-    return readOnly(() -> api.call(new Call<>(byte[].class, "GET", path)));
-  }
-
-  public JsonNode post(String path, JsonNode body) {
-    return untyped("POST", path, body);
-  }
-
-  public JsonNode ask(String path, JsonNode body) {
-    return readOnly(() -> api.call(new Call<>(JsonNode.class, "POST", path).body(body).readBy(JSON)));
-  }
-
-  public JsonNode patch(String path, JsonNode body) {
-    return untyped("PATCH", path, body);
-  }
-
-  private JsonNode untyped(String method, String path, JsonNode body) {
-    try {
-      return api.call(new Call<>(JsonNode.class, method, path).body(body).readBy(JSON));
-    } catch (AgwpException failure) {
-      throw explain(failure);
-    }
-  }
-
-  public Stream<JsonNode> list(String path, String field) {
-    return Stream.iterate(get(path), Objects::nonNull,
-        page -> page.has("next_page_token") ? get(path + "&page_token=" + encoded(page.path("next_page_token").asText())) : null)
-        .flatMap(page -> items(page, field));
-  }
-
-  public List<JsonNode> workers() {
-    return list("/v1/workers?page_size=1000", "workers").toList();
-  }
-
-  public static Stream<JsonNode> items(JsonNode message, String field) {
-    return StreamSupport.stream(message.path(field).spliterator(), false);
-  }
-
-  public static String encoded(String name) {
-    return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
-  }
-
-  public static String text(JsonNode message) {
-    return Json.line(message);
   }
 }

@@ -23,7 +23,7 @@ import dev.agwp.cli.gate.report.CommitResult;
 import dev.agwp.cli.gate.report.GateDisplay;
 import dev.agwp.cli.gate.report.GateResult;
 import dev.agwp.cli.gate.report.JunitReport;
-import dev.agwp.cli.input.DurationOption;
+import dev.agwp.sdk.worker.DurationOption;
 import dev.agwp.spec.text.InvalidInputException;
 import java.io.File;
 import java.io.FileOutputStream;

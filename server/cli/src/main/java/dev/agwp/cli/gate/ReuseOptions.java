@@ -1,6 +1,6 @@
 package dev.agwp.cli.gate;
 
-import dev.agwp.cli.input.DurationOption;
+import dev.agwp.sdk.worker.DurationOption;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Option;

@@ -2,11 +2,11 @@ package dev.agwp.cli.jobs;
 
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.client.ShortIds;
-import dev.agwp.cli.input.DurationOption;
 import dev.agwp.sdk.JobState;
 import dev.agwp.sdk.Queries.ListJobsQuery;
 import dev.agwp.sdk.model.ChangeJobsRequest;
 import dev.agwp.sdk.nullness.Nullable;
+import dev.agwp.sdk.worker.DurationOption;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;

@@ -1,7 +1,6 @@
 package dev.agwp.cli.jobs;
 
 import dev.agwp.cli.client.Server;
-import dev.agwp.cli.input.DurationOption;
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.AgwpException;
 import dev.agwp.sdk.JobState;
@@ -10,6 +9,7 @@ import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.model.JobChangeKind;
 import dev.agwp.sdk.model.ReleaseJobRequest;
 import dev.agwp.sdk.nullness.Nullable;
+import dev.agwp.sdk.worker.DurationOption;
 import dev.agwp.spec.text.DisplayText;
 import java.time.Duration;
 import java.util.List;

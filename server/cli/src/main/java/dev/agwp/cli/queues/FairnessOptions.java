@@ -1,7 +1,7 @@
 package dev.agwp.cli.queues;
 
-import dev.agwp.cli.input.DurationOption;
 import dev.agwp.sdk.model.UpdateQueueRequest;
+import dev.agwp.sdk.worker.DurationOption;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;

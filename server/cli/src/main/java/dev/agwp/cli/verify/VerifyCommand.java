@@ -10,7 +10,7 @@ import dev.agwp.checks.git.WorkTree;
 import dev.agwp.checks.verify.HistoryAudit;
 import dev.agwp.checks.verify.ProofNotes;
 import dev.agwp.checks.verify.Verifier;
-import dev.agwp.cli.input.DurationOption;
+import dev.agwp.sdk.worker.DurationOption;
 import dev.agwp.spec.text.DisplayText;
 import dev.agwp.spec.text.InvalidInputException;
 import java.io.FileInputStream;
