@@ -4,6 +4,7 @@ import static dev.agwp.app.AgwpCommand.here;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.app.AgwpCommand.Ran;
 import dev.agwp.server.job.artifact.ArtifactCalls;
 import dev.agwp.server.testing.Api;
@@ -54,7 +55,10 @@ final class JobsArtifactsTest {
     Stream.of("dist/a", "dist/b", "distant", "report").forEach(name -> job.upload(name, name));
 
     assertThat(artifacts("--list").out()).containsSubsequence("NAME", "dist/a", "6", "file", "sha256:", "report");
-    assertThat(artifacts("--list", "--json", "report").out()).isEqualTo(job.list("").at("/artifacts/3") + "\n");
+    // The command prints the fields in the contract's order, and the server starts with size.
+    ObjectNode report = (ObjectNode) job.list("").at("/artifacts/3");
+    ObjectNode expected = report.objectNode().putNull("job_id").putNull("job_name").putNull("name").setAll(report);
+    assertThat(artifacts("--list", "--json", "report").out()).isEqualTo(expected + "\n");
     assertThat(artifacts("report", "dis").err()).contains("has no artifact dis.");
     assertThat(out("")).doesNotExist();
     assertThat(artifacts("dist", "report").out().lines())
