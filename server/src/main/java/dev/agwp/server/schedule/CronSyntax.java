@@ -9,13 +9,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Rewrites macros, {@code ?} and wrapping ranges as plain cron, which cron-utils can parse. */
+/** Rewrites the syntax that cron-utils rejects or misreads: macros, {@code ?}, wrapping ranges and lists with {@code L}. */
 final class CronSyntax {
-  static final int FIELD_COUNT = 5;
-  static final int DAY_OF_MONTH = 2;
-  static final int DAY_OF_WEEK = 4;
-  static final List<String> WEEKDAYS = List.of("SUN", "MON", "TUE", "WED", "THU", "FRI", "SAT");
-
+  private static final int FIELD_COUNT = 5;
+  private static final int DAY_OF_MONTH = 2;
+  private static final int DAY_OF_WEEK = 4;
+  private static final List<String> WEEKDAYS = List.of("SUN", "MON", "TUE", "WED", "THU", "FRI", "SAT");
   private static final Map<String, String> MACROS = Map.of(
       "@YEARLY", "0 0 1 1 *",
       "@ANNUALLY", "0 0 1 1 *",
@@ -24,10 +23,13 @@ final class CronSyntax {
       "@DAILY", "0 0 * * *",
       "@MIDNIGHT", "0 0 * * *",
       "@HOURLY", "0 * * * *");
+  private static final Map<String, String> DAY_SYNONYMS = Map.of("L-0", "L", "*", "1-31", "*/1", "1-31");
   private static final List<String> MONTHS = List.of("JAN", "FEB", "MAR", "APR", "MAY", "JUN", "JUL", "AUG", "SEP", "OCT", "NOV", "DEC");
   private static final List<Field> FIELDS = List.of(
       new Field(0, 59, List.of()), new Field(0, 23, List.of()), new Field(1, 31, List.of()), new Field(1, 12, MONTHS), new Field(0, 6, WEEKDAYS));
   private static final Pattern RANGE = Pattern.compile("([0-9]{1,2}|[A-Z]{3})-([0-9]{1,2}|[A-Z]{3})(?:/([1-9][0-9]?))?");
+  private static final Pattern DAY_ITEM = Pattern.compile("[^L#]*|L(-([12]?[0-9]|30))?");
+  private static final Pattern WEEKDAY_ITEM = Pattern.compile("[^L#]*|([0-7]|" + String.join("|", WEEKDAYS) + ")(L|#[1-5])");
   private static final Pattern WHITESPACE = Pattern.compile("\\s+");
   private static final Pattern COMMA = Pattern.compile(",");
 
@@ -50,13 +52,30 @@ final class CronSyntax {
     return items(field).map(FIELDS.get(position)::unwrap).collect(Collectors.joining(","));
   }
 
+  /** Returns the expressions to pass to cron-utils for a stored expression. A time matches if it matches any of them. */
+  static List<String> alternatives(String cron) {
+    // For cron-utils SUN is 7, which cannot start a range.
+    List<String> fields = fields(cron).stream().map(field -> field.replaceAll("SUN-(?!SUN)", "0-")).toList();
+    if (fields.size() != FIELD_COUNT) {
+      return List.of(String.join(" ", fields).trim());
+    }
+    String days = fields.get(DAY_OF_MONTH);
+    // cron-utils accepts 1#6, which never occurs, and reads a bare L as Sunday.
+    if (!items(days).allMatch(DAY_ITEM.asMatchPredicate()) || !items(fields.get(DAY_OF_WEEK)).allMatch(WEEKDAY_ITEM.asMatchPredicate())) {
+      throw new IllegalArgumentException("the day of the month can be L or L-0 to L-30, and the day of the week can end with L or #1 to #5");
+    }
+    // cron-utils ignores L in a list such as 15,L, and rejects L-0. An item * must not make its alternative depend on the weekday alone.
+    return (days.contains("L") ? items(days).map(day -> DAY_SYNONYMS.getOrDefault(day, day)) : Stream.of(days))
+        .map(day -> String.join(" ", fields.get(0), fields.get(1), day, fields.get(3), fields.get(DAY_OF_WEEK))).toList();
+  }
+
   /** Splits an expression into its fields, in upper case. */
-  static List<String> fields(String cron) {
+  private static List<String> fields(String cron) {
     return List.of(WHITESPACE.split(cron.trim().toUpperCase(Locale.ROOT), -1));
   }
 
   /** Splits a field at its commas. */
-  static Stream<String> items(String field) {
+  private static Stream<String> items(String field) {
     return Stream.of(COMMA.split(field, -1));
   }
 

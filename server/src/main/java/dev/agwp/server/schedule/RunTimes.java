@@ -3,7 +3,6 @@ package dev.agwp.server.schedule;
 import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
 
 import com.cronutils.model.Cron;
-import com.cronutils.model.CronType;
 import com.cronutils.model.definition.CronDefinitionBuilder;
 import com.cronutils.model.field.CronFieldName;
 import com.cronutils.model.time.ExecutionTime;
@@ -12,7 +11,6 @@ import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Quoted;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -22,53 +20,32 @@ import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRulesProvider;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** The times of a cron expression in a time zone. The library is asked about a clock that is never changed: it repeats some runs else. */
 final class RunTimes {
-  private static final CronParser PARSER = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
+  private static final CronParser PARSER = new CronParser(CronDefinitionBuilder.defineCron()
+      .withMinutes().withValidRange(0, 59).withStrictRange().and()
+      .withHours().withValidRange(0, 23).withStrictRange().and()
+      .withDayOfMonth().supportsL().withValidRange(1, 31).withStrictRange().and()
+      .withMonth().withValidRange(1, 12).withStrictRange().and()
+      .withDayOfWeek().withValidRange(0, 7).withMondayDoWValue(1).withIntMapping(7, 0).supportsL().supportsHash().withStrictRange().and()
+      .instance());
   private static final Set<String> EVERY_HOUR = Set.of("*", "*/1", "0/1", "0-23", "0-23/1");
   private static final long HOUR_MS = Duration.ofHours(1).toMillis();
-  /** The rarest day, the fifth occurrence of a weekday in February, recurs within 40 years. */
-  private static final int SEARCH_YEARS = 41;
 
-  private final List<Rule> rules;
+  private final List<ExecutionTime> alternatives;
   private final ZoneId zone;
   /** Whether it is for set hours of a day, rather than for every hour. */
   private final boolean ofSetHours;
 
   private RunTimes(String cron, ZoneId zone) {
     this.zone = zone;
-    rules = RelativeDays.split(cron).stream().map(Rule::of).toList();
-    ofSetHours = !EVERY_HOUR.contains(rules.get(0).hours());
-  }
-
-  /** The times of a plain cron expression that fall on certain days. */
-  private record Rule(ExecutionTime times, String hours, Predicate<LocalDate> days) {
-    static Rule of(RelativeDays.Part part) {
-      // To the library SUN is 7, with which no range can begin. And by a Turkish locale it would not make FRI of fri.
-      Cron cron = PARSER.parse(part.cron().toUpperCase(Locale.ROOT).replaceAll("SUN-(?!SUN)", "0-"));
-      return new Rule(ExecutionTime.forCron(cron), cron.retrieve(CronFieldName.HOUR).getExpression().asString(), part.days());
-    }
-
-    Optional<LocalDateTime> next(LocalDateTime after) {
-      LocalDate limit = after.toLocalDate().plusYears(SEARCH_YEARS);
-      Optional<LocalDateTime> next = nextOnAnyDay(after);
-      while (next.isPresent() && !days.test(next.get().toLocalDate())) {
-        next = Stream.iterate(next.get().toLocalDate(), limit::isAfter, day -> day.plusDays(1)).filter(days).findFirst()
-            .flatMap(day -> nextOnAnyDay(day.atStartOfDay().minusSeconds(1)));
-      }
-      return next;
-    }
-
-    private Optional<LocalDateTime> nextOnAnyDay(LocalDateTime after) {
-      return times.nextExecution(after.truncatedTo(ChronoUnit.SECONDS).atZone(ZoneOffset.UTC)).map(ZonedDateTime::toLocalDateTime);
-    }
+    List<Cron> parsed = CronSyntax.alternatives(cron).stream().map(PARSER::parse).toList();
+    alternatives = parsed.stream().map(ExecutionTime::forCron).toList();
+    ofSetHours = !EVERY_HOUR.contains(parsed.get(0).retrieve(CronFieldName.HOUR).getExpression().asString());
   }
 
   /** Returns the IANA spelling of a time zone that is written in any case, or empty if this Java runtime does not know the zone. */
@@ -149,7 +126,9 @@ final class RunTimes {
   }
 
   private Optional<LocalDateTime> next(LocalDateTime shown) {
-    return rules.stream().flatMap(rule -> rule.next(shown).stream()).min(LocalDateTime::compareTo);
+    ZonedDateTime after = shown.truncatedTo(ChronoUnit.SECONDS).atZone(ZoneOffset.UTC);
+    return alternatives.stream().flatMap(times -> times.nextExecution(after).stream()).map(ZonedDateTime::toLocalDateTime)
+        .min(LocalDateTime::compareTo);
   }
 
   /** The next ones, the first of which is given. */

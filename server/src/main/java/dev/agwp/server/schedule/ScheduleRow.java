@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * A row of the schedule table.
  *
- * @param storedZone the result of {@link #storedZone(String, String)}
+ * @param storedZone the column {@code time_zone}; use {@link #timeZone()}
  * @param job an EnqueueJobRequest as JSON
  * @param principal who last changed its job or its times, in whose name jobs are enqueued
  * @param nextAt the first time that no job was enqueued for; null when none comes, and while it is paused
@@ -22,15 +22,8 @@ public record ScheduleRow(
     String name, String cron, String storedZone, String queue, String job, String principal, String missedRuns, boolean paused, Long nextAt,
     Long lastRunAt, String lastJobId) {
   private static final int RUNS_TOLD = 5;
+  /** Releases 1.9 and 1.10 stored this suffix after the time zone of an expression with {@code L} or {@code #}. */
   private static final String RELATIVE_DAYS_MARK = " (needs AGWP 1.9)";
-
-  /**
-   * Returns the value of the column {@code time_zone}. Older servers cannot parse {@link RelativeDays}, but they neither parse nor run a schedule
-   * whose time zone they do not know. A suffix on the zone therefore makes them leave the schedule to newer servers.
-   */
-  static String storedZone(String cron, String timeZone) {
-    return RelativeDays.occurIn(cron) ? timeZone + RELATIVE_DAYS_MARK : timeZone;
-  }
 
   String timeZone() {
     return storedZone.replace(RELATIVE_DAYS_MARK, "");

@@ -134,8 +134,7 @@ final class Schedules {
     }
     // Whoever only pauses or resumes a schedule is not the author of its jobs.
     String principal = sameTimes && isSameJob(job, before) ? before.principal() : caller.principal();
-    String storedZone = ScheduleRow.storedZone(cron, timeZone);
-    return new ScheduleRow(name, cron, storedZone, job == null ? before.queue() : request.getJob().getQueue(), orElse(job, before == null ? null
+    return new ScheduleRow(name, cron, timeZone, job == null ? before.queue() : request.getJob().getQueue(), orElse(job, before == null ? null
         : before.job()), principal, missedRuns, paused, paused ? null : next, before == null ? null : before.lastRunAt(),
         before == null ? null : before.lastJobId());
   }

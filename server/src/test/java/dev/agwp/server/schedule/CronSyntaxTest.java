@@ -43,6 +43,8 @@ final class CronSyntaxTest {
       0 9 L * *;           2027-01-31T09:00 2027-02-28T09:00 2027-03-31T09:00 2027-04-30T09:00
       0 0,23 l 2 ?;        2027-02-28T00:00 2027-02-28T23:00 2028-02-29T00:00
       0 9 L-2 * */1;       2027-01-29T09:00 2027-02-26T09:00
+      0 9 L-0 * *;         2027-01-31T09:00 2027-02-28T09:00
+      0 9 *,L * MON;       2027-01-01T09:00 2027-01-02T09:00
       0 9 15,L * *;        2027-01-15T09:00 2027-01-31T09:00 2027-02-15T09:00 2027-02-28T09:00
       0 9 L * SAT;         2027-01-02T09:00 2027-01-09T09:00 2027-01-16T09:00 2027-01-23T09:00 2027-01-30T09:00 2027-01-31T09:00
       0 9 * * 1#1;         2027-01-04T09:00 2027-02-01T09:00 2027-03-01T09:00 2027-04-05T09:00
@@ -103,7 +105,6 @@ final class CronSyntaxTest {
   @ValueSource(strings = {"30 2 * * 1-5", " 0  9\t* jul sun-thu ", "0 9 * * FRI-SUN", "0 9 * * sun-sun", "0 9 * * 6-7", "*/5 2-14/12 1-7 * */7"})
   void plain_expression_is_unchanged(String cron) {
     assertThat(CronSyntax.normalize(cron)).isEqualTo(cron);
-    assertThat(RelativeDays.occurIn(cron)).isFalse();
   }
 
   @ParameterizedTest

@@ -9,7 +9,6 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import java.time.Duration;
-import java.time.ZoneId;
 
 /** An older replica parses the stored cron expression only if the stored time zone is an exact IANA name. */
 final class StoredCronTest {
@@ -29,18 +28,18 @@ final class StoredCronTest {
   }
 
   @EveryDatabase
-  void relative_days_run_here_and_are_hidden_from_older_replicas(TestDatabase database) {
+  void relative_days_run_even_if_an_earlier_release_marked_their_zone(TestDatabase database) {
     Api api = database.serve();
     JsonNode created = set(api, "s", "\"cron\": \"0 0 L 2 *\"", "\"time_zone\": \"Europe/Berlin\"", JOB).ok();
     assertThat(created.get("cron").asText()).isEqualTo("0 0 L 2 *");
     assertThat(created.get("time_zone").asText()).isEqualTo("Europe/Berlin");
+    assertThat(database.rows("select time_zone from schedule")).containsExactly("Europe/Berlin");
+    database.change("update schedule set time_zone = 'Europe/Berlin (needs AGWP 1.9)'");
 
     comesNow(database, Duration.ZERO);
 
     assertThat(api.claim("w", Api.SOON)).hasSize(1);
     assertThat(set(api, "s", "\"missed_runs\": \"skip\"").ok().get("next_runs")).hasSize(5).isEqualTo(created.get("next_runs"));
-    assertThat(database.rows("select time_zone from schedule").get(0)).isNotIn(ZoneId.getAvailableZoneIds());
-    set(api, "s", "\"cron\": \"0 0 28 2 *\"").ok();
     assertThat(database.rows("select time_zone from schedule")).containsExactly("Europe/Berlin");
   }
 }
