@@ -10,8 +10,6 @@ import java.util.stream.Stream;
 
 /** Folders for the databases of tests, which nobody reads again: in memory where the machine keeps a place for that with room, else on the disk. */
 public final class Scratch {
-  /** A system property: a folder to make all others in, for a JVM that may be killed before it has deleted them. */
-  public static final String WITHIN = "scratch.within";
   private static final Path MEMORY = Path.of("/dev/shm");
   /** More than all databases of a test run take that stand at the same time. */
   private static final long ROOM = 4L * 1024 * 1024 * 1024;
@@ -21,9 +19,6 @@ public final class Scratch {
   /** A new empty folder, which whoever asks for it deletes. */
   public static Path folder(String prefix) {
     try {
-      if (System.getProperty(WITHIN) != null) {
-        return Files.createTempDirectory(Path.of(System.getProperty(WITHIN)), prefix);
-      }
       boolean isRoom = Files.isWritable(MEMORY) && Files.getFileStore(MEMORY).getUsableSpace() >= ROOM;
       return isRoom ? Files.createTempDirectory(MEMORY, prefix) : Files.createTempDirectory(prefix);
     } catch (IOException failed) {

@@ -11,9 +11,7 @@ import java.sql.Statement;
 
 /** The one PostgreSQL of all tests of a run. It starts when it is first asked for; it ends, and is deleted, with the tests. */
 public final class TestPostgresql {
-  /** A system property: the port of one that another JVM has started, to take instead. */
-  public static final String PORT = "postgresql.port";
-  private static final int LISTENS_AT = System.getProperty(PORT) == null ? start().getPort() : Integer.getInteger(PORT);
+  private static final int LISTENS_AT = start().getPort();
 
   private TestPostgresql() {}
 

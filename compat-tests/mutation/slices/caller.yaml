@@ -1,3 +1,0 @@
-tests:
-  - access.*
-  - lease.LeaseAccessTest
