@@ -68,6 +68,7 @@
     <sqlite.version>3.54.1.0</sqlite.version>
     <uuid-generator.version>5.2.0</uuid-generator.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <caffeine.version>3.3.1</caffeine.version>
     <bucket4j.version>8.14.0</bucket4j.version>
     <micrometer.version>1.17.2</micrometer.version>
@@ -521,7 +522,7 @@
               <licenseMerge>GPL-2.0-with-classpath-exception|GNU General Public License, version 2 with the GNU Classpath Exception</licenseMerge>
               <licenseMerge>GPL-2.0-with-classpath-exception|The GNU General Public License (GPL), Version 2, With Classpath Exception</licenseMerge>
               <licenseMerge>LGPL-2.1|LGPL 2.1|LGPL-2.1-only</licenseMerge>
-              <licenseMerge>MIT|MIT license|The MIT License|jQuery license</licenseMerge>
+              <licenseMerge>MIT|MIT license|The MIT License|jQuery license|Bouncy Castle Licence</licenseMerge>
               <licenseMerge>MPL-1.1|MPL 1.1</licenseMerge>
               <licenseMerge>Public Domain|Public Domain, per Creative Commons CC0</licenseMerge>
               <licenseMerge>W3C|W3C license</licenseMerge>

@@ -94,6 +94,12 @@
       <version>${nimbus-jose-jwt.version}</version>
     </dependency>
     <dependency>
+      <!-- Only its ASN.1 classes, for PKCS#1 and SEC 1 keys. It is not registered as a security provider. -->
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+      <version>${bouncycastle.version}</version>
+    </dependency>
+    <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>
       <version>${caffeine.version}</version>

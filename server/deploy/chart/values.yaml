@@ -22,7 +22,7 @@ database:
   caKey: ""
 
 # Exactly one of the next two values is required.
-# A Secret with tls.crt and a PKCS#8 tls.key (cert-manager: privateKey.encoding). Renewal needs no restart.
+# A Secret with tls.crt and tls.key. Renewal needs no restart.
 tlsSecretName: ""
 # Serve plain HTTP. Anyone who can capture cluster traffic can read tokens.
 insecureBehindProxy: false

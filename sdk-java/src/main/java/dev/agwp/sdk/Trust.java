@@ -1,14 +1,13 @@
 package dev.agwp.sdk;
 
+import dev.agwp.attestation.Pem;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -17,10 +16,10 @@ final class Trust {
   private Trust() {}
 
   static SSLContext in(Path pem) {
-    try (InputStream file = Files.newInputStream(pem)) {
+    try {
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
-      for (Certificate authority : CertificateFactory.getInstance("X.509").generateCertificates(file)) {
+      for (Certificate authority : Pem.certificates(Files.readAllBytes(pem))) {
         store.setCertificateEntry("authority-" + store.size(), authority);
       }
       if (store.size() == 0) {

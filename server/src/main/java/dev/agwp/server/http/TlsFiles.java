@@ -2,30 +2,25 @@ package dev.agwp.server.http;
 
 import dev.agwp.server.background.Background;
 import dev.agwp.server.background.FileWatchdog;
-import dev.agwp.spec.text.PemFiles;
+import dev.agwp.server.tls.PemFiles;
+import dev.agwp.spec.text.TextFiles;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -41,7 +36,6 @@ import org.slf4j.LoggerFactory;
 public final class TlsFiles implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TlsFiles.class);
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
-  private static final Pattern KEY = Pattern.compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END PRIVATE KEY-----");
   private static final int RESUMED_WITHIN_SECONDS = 60;
   private static final char[] NO_PASSWORD = {};
 
@@ -58,7 +52,7 @@ public final class TlsFiles implements AutoCloseable {
    * Where they are.
    *
    * @param certificate of the server, followed by those of its authorities
-   * @param key of the certificate, as PKCS#8; RSA or EC
+   * @param key of the certificate; RSA or EC
    * @param clientCa authorities of clients; null to ask clients for no certificate
    * @param looksEvery how soon a change of the files is seen
    */
@@ -131,7 +125,7 @@ public final class TlsFiles implements AutoCloseable {
   }
 
   private static byte[] read(Path file) throws IOException {
-    return new FileWatchdog("reading " + file).get(() -> PemFiles.read(file));
+    return new FileWatchdog("reading " + file).get(() -> TextFiles.bytes(file));
   }
 
   private void use(List<byte[]> contents) throws IOException {
@@ -172,21 +166,13 @@ public final class TlsFiles implements AutoCloseable {
   }
 
   private PrivateKey key(byte[] pem, Certificate certificate) throws IOException {
-    String algorithm = certificate.getPublicKey().getAlgorithm();
-    Matcher block = KEY.matcher(new String(pem, StandardCharsets.ISO_8859_1));
-    if (!block.find()) {
-      throw new IOException(options.key()
-          + " contains no unencrypted PKCS#8 PEM key (BEGIN PRIVATE KEY); convert other keys with openssl pkcs8 -topk8 -nocrypt");
-    }
+    PrivateKey key = PemFiles.privateKey(options.key(), pem, certificate.getPublicKey());
     try {
-      PrivateKey key = KeyFactory.getInstance(algorithm)
-          .generatePrivate(new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(block.group(1))));
-      if (isOf(key, certificate, algorithm)) {
+      if (isOf(key, certificate, certificate.getPublicKey().getAlgorithm())) {
         return key;
       }
-    } catch (GeneralSecurityException | IllegalArgumentException malformed) {
-      throw new IOException(options.key() + " is not the " + algorithm + " key that " + options.certificate() + " needs: "
-          + malformed.getMessage(), malformed);
+    } catch (GeneralSecurityException unusable) {
+      throw new IOException(options.key() + " cannot be used with " + options.certificate() + ": " + unusable.getMessage(), unusable);
     }
     throw new IOException("the key in " + options.key() + " does not belong to the certificate in " + options.certificate()
         + " (" + ((X509Certificate) certificate).getSubjectX500Principal() + ")");

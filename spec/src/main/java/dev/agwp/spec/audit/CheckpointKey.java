@@ -1,5 +1,6 @@
 package dev.agwp.spec.audit;
 
+import dev.agwp.attestation.Pem;
 import dev.agwp.attestation.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -18,13 +19,10 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The Ed25519 key that signs checkpoints, or the public half that checks them, as signed notes of C2SP have it. */
 public final class CheckpointKey {
   private static final String ALGORITHM = "Ed25519";
-  private static final Pattern PEM = Pattern.compile("-----BEGIN (PRIVATE|PUBLIC) KEY-----([A-Za-z0-9+/=\\s]+)-----END \\1 KEY-----\\s*");
   private static final int RAW_KEY_BYTES = 32;
   private static final int KEY_ID_BYTES = 4;
   private static final byte[] SIGNED_WITH_ED25519 = {'\n', 1};
@@ -47,7 +45,7 @@ public final class CheckpointKey {
    */
   public static CheckpointKey ofPrivate(String pem) {
     try {
-      PrivateKey key = KeyFactory.getInstance(ALGORITHM).generatePrivate(new PKCS8EncodedKeySpec(der(pem, "PRIVATE")));
+      PrivateKey key = KeyFactory.getInstance(ALGORITHM).generatePrivate(new PKCS8EncodedKeySpec(Pem.block("PRIVATE KEY", pem)));
       CheckpointKey both = new CheckpointKey(key, publicOf((EdECPrivateKey) key));
       if (!both.hasSigned(both.sign(Checkpoint.of("probe", 0, Chain.empty())))) {
         throw new IllegalStateException("this Java runtime cannot derive an Ed25519 public key");
@@ -66,18 +64,10 @@ public final class CheckpointKey {
    */
   public static CheckpointKey ofPublic(String pem) {
     try {
-      return new CheckpointKey(null, KeyFactory.getInstance(ALGORITHM).generatePublic(new X509EncodedKeySpec(der(pem, "PUBLIC"))));
+      return new CheckpointKey(null, KeyFactory.getInstance(ALGORITHM).generatePublic(new X509EncodedKeySpec(Pem.block("PUBLIC KEY", pem))));
     } catch (GeneralSecurityException noKey) {
       throw new IllegalArgumentException("it is not an Ed25519 public key; derive one from the private key with: openssl pkey -pubout", noKey);
     }
-  }
-
-  private static byte[] der(String pem, String half) {
-    Matcher block = PEM.matcher(pem);
-    if (!block.matches() || !block.group(1).equals(half)) {
-      throw new IllegalArgumentException("it is not a PEM file with exactly one " + half + " KEY");
-    }
-    return Base64.getMimeDecoder().decode(block.group(2));
   }
 
   // Java computes the public half only while it makes a pair, so it makes one whose random bytes are those of the private key.

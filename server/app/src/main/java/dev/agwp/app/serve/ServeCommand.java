@@ -102,7 +102,7 @@ public final class ServeCommand implements Callable<Integer> {
   private Path tlsCert;
 
   @Option(names = "--tls-key", paramLabel = "FILE",
-      description = "RSA (2048 bits or more) or EC private key for --tls-cert, as unencrypted PKCS#8 PEM.")
+      description = "RSA (2048 bits or more) or EC private key for --tls-cert, as unencrypted PEM (PKCS#8, PKCS#1 or SEC 1).")
   private Path tlsKey;
 
   @Option(names = "--tls-client-ca", paramLabel = "FILE",

@@ -1,19 +1,15 @@
 package dev.agwp.server.storage.postgresql;
 
+import dev.agwp.server.tls.PemFiles;
+import dev.agwp.spec.text.TextFiles;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.Objects;
 import java.util.Properties;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import org.postgresql.PGProperty;
 import org.postgresql.jdbc.SslMode;
 import org.postgresql.ssl.LibPQFactory;
@@ -46,16 +42,8 @@ public final class PemKeySocketFactory extends LibPQFactory {
     if (!SslMode.of(properties).verifyCertificate()) {
       return new TrustManager[] {new NonValidatingFactory.NonValidatingTM()};
     }
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, null);
-    try (InputStream roots = Files.newInputStream(file(properties, PGProperty.SSL_ROOT_CERT, "root.crt"))) {
-      for (Certificate root : CertificateFactory.getInstance("X.509").generateCertificates(roots)) {
-        store.setCertificateEntry("ca-" + store.size(), root);
-      }
-    }
-    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-    trust.init(store);
-    return trust.getTrustManagers();
+    Path roots = file(properties, PGProperty.SSL_ROOT_CERT, "root.crt");
+    return PemFiles.trustManagers(roots, TextFiles.bytes(roots));
   }
 
   private static Path file(Properties properties, PGProperty property, String defaultName) {

@@ -12,7 +12,7 @@ import static org.awaitility.Awaitility.await;
 import dev.agwp.server.http.TlsFiles;
 import dev.agwp.server.testing.Certificates;
 import dev.agwp.server.testing.TestDatabase;
-import dev.agwp.spec.text.PemFiles;
+import dev.agwp.server.tls.PemFiles;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Thorough;
 import java.io.DataInputStream;
@@ -113,7 +113,7 @@ final class HostileTlsTest {
   }
 
   private static X509Certificate certificate(String file) throws IOException {
-    return (X509Certificate) PemFiles.certificates(files.resolve(file), Files.readAllBytes(files.resolve(file)))[0];
+    return PemFiles.certificates(files.resolve(file), Files.readAllBytes(files.resolve(file)))[0];
   }
 
   @ParameterizedTest

@@ -14,6 +14,7 @@ import dev.agwp.server.testing.LogLines;
 import dev.agwp.server.testing.RawHttp;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Command;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -202,7 +203,19 @@ final class TlsTest {
     Files.delete(files.resolve("cert.pem"));
 
     await().during(OFTEN.multipliedBy(10))
-        .until(() -> log.lines().stream().filter(line -> line.getFormattedMessage().contains("there is no file " + files)).count() == 1);
+        .until(() -> log.lines().stream().filter(line -> line.getFormattedMessage().contains(files.toString())
+            && line.getFormattedMessage().contains("does not exist")).count() == 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"rsa, BEGIN RSA PRIVATE KEY", "ec, BEGIN EC PRIVATE KEY"})
+  void pkcs1_and_sec1_keys_are_accepted(String alias, String header) throws IOException {
+    write(alias);
+    Command.run(files, List.of(Command.installed("openssl", "openssl"), "pkey", "-traditional", "-in", "key.pem", "-out", "other.pem")).orThrow();
+    assertThat(files.resolve("other.pem")).content().contains(header);
+
+    // Opening verifies a signature of the key against the certificate.
+    TlsFiles.open(new TlsFiles.Options(files.resolve("cert.pem"), files.resolve("other.pem"), null, Duration.ofHours(1))).close();
   }
 
   @Test
@@ -219,9 +232,11 @@ final class TlsTest {
     assertRefused("cert.pem", "wrong.pem", "does not belong to the certificate in");
     assertRefused("cert.pem", "other.pem", "is not the RSA key that");
     assertRefused("cert.pem", "broken.pem", "is not the RSA key that");
-    assertRefused("cert.pem", "old.pem", "openssl pkcs8 -topk8 -nocrypt");
-    assertRefused("cert.pem", "missing.pem", "there is no file");
-    assertRefused("cert.pem", "another", "another cannot be read");
+    assertRefused("cert.pem", "old.pem", "is not the RSA key that");
+    Files.writeString(files.resolve("locked.pem"), "-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n-----END ENCRYPTED PRIVATE KEY-----\n");
+    assertRefused("cert.pem", "locked.pem", "is encrypted; decrypt it with openssl pkey");
+    assertRefused("cert.pem", "missing.pem", "missing.pem: does not exist");
+    assertRefused("cert.pem", "another", "another: cannot be read");
     assertRefused("empty.pem", "key.pem", "contains no certificate");
     assertRefused("key.pem", "key.pem", "does not contain valid PEM certificates");
     Files.writeString(files.resolve("twice.pem"), Files.readString(files.resolve("cert.pem")).repeat(2));
