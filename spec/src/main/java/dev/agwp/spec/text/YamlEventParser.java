@@ -46,8 +46,8 @@ final class YamlEventParser extends YAMLParser {
 
   /** If the current token is an alias of a scalar, replaces the token with that scalar. */
   void resolveScalarAlias() throws IOException {
-    if (_lastEvent instanceof AliasEvent alias && anchoredScalars.containsKey(alias.getAnchor())) {
-      ScalarEvent scalar = anchoredScalars.get(alias.getAnchor());
+    ScalarEvent scalar = _lastEvent instanceof AliasEvent alias ? anchoredScalars.get(alias.getAnchor()) : null;
+    if (scalar != null) {
       _lastEvent = scalar;
       _updateToken(_decodeScalar(scalar));
     }
