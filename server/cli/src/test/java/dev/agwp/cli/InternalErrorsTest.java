@@ -7,6 +7,8 @@ import dev.agwp.testing.Command.Finished;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -51,8 +53,10 @@ final class InternalErrorsTest {
 
   private Finished gate(CharSequence yaml) throws IOException {
     Files.writeString(directory.resolve("checks.yaml"), yaml);
-    return Command.run(directory, Command.java("-Xmx16m", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), Agwp.class.getName(),
-        "gate", "--local", "--commit", "a".repeat(40), "checks.yaml"));
+    try (ServerSocket unused = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      return Command.run(directory, Command.java("-Xmx16m", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), Agwp.class.getName(),
+          "gate", "--server=http://127.0.0.1:" + unused.getLocalPort(), "--commit", "a".repeat(40), "checks.yaml"));
+    }
   }
 
   /** Runs {@code agwp} with a standard output that throws once. */
