@@ -53,8 +53,9 @@ final class DatabaseChecks {
           SetUp.warnings(database).stream().map(warning -> Finding.warning("set-up", warning)),
           database.isCurrent() ? rows(database).stream() : Stream.<Finding>empty()).flatMap(findings -> findings).toList();
     } catch (CannotOpenDatabase | ApiException | PersistenceException unreadable) {
-      return List.of(Finding.fault("database", CannotOpenDatabase.why(unreadable) + ". Check that the database is running and that --db or AGWP_DB is "
-          + "correct."));
+      return List
+          .of(Finding.fault("database", CannotOpenDatabase.why(unreadable) + ". Check that the database is running and that --db or AGWP_DB is "
+              + "correct."));
     }
   }
 
@@ -151,7 +152,8 @@ final class DatabaseChecks {
     Duration oldest = Duration.ofSeconds(oldestSeconds == null ? 0 : oldestSeconds.longValue());
     return oldest.compareTo(TRANSACTION_MAX) < 0 ? Finding.ok("transactions", "no transaction has been open for over 10 minutes")
         : Finding.warning("transactions",
-            "a transaction has been open for " + DisplayText.length(oldest) + ", so the space of deleted rows cannot be reused. To find and end it, see "
+            "a transaction has been open for " + DisplayText.length(oldest)
+                + ", so the space of deleted rows cannot be reused. To find and end it, see "
                 + "\"AgwpOldTransaction\" in troubleshooting.md.");
   }
 }

@@ -37,7 +37,8 @@ final class GitHubOidcToken {
    * @param requestToken the job's {@code ACTIONS_ID_TOKEN_REQUEST_TOKEN}
    */
   GitHubOidcToken(String requestUrl, String requestToken, String audience, PrintWriter err) {
-    URI uri = URI.create(requestUrl + (requestUrl.contains("?") ? "&" : "?") + "audience=" + URLEncoder.encode(audience, StandardCharsets.UTF_8).replace("+", "%20"));
+    URI uri = URI.create(
+        requestUrl + (requestUrl.contains("?") ? "&" : "?") + "audience=" + URLEncoder.encode(audience, StandardCharsets.UTF_8).replace("+", "%20"));
     this.request = HttpRequest.newBuilder(uri).header("Authorization", "Bearer " + requestToken).build();
     this.err = err;
   }

@@ -77,7 +77,8 @@ final class JobFilter {
   }
 
   /** Bulk operations have no such filter, because completed jobs cannot be changed. */
-  @Nullable String outcome() {
+  @Nullable
+  String outcome() {
     return isStateAnOutcome() ? state : outcome;
   }
 

@@ -75,8 +75,9 @@ public final class GateEvaluation {
     }
     checks = CheckState.of(gate.checks(), newest, now);
     checks.stream().filter(check -> check.status() == CheckStatus.PASSED && gate.needsStatement(check.check()))
-        .forEach(check -> judge(check.check(), check.job(), records).ifPresentOrElse(problem -> problems.put(check.name(), DisplayText.printable(problem)),
-            () -> statements.put(check.name(), records.statement(check.job()).stream().toList())));
+        .forEach(
+            check -> judge(check.check(), check.job(), records).ifPresentOrElse(problem -> problems.put(check.name(), DisplayText.printable(problem)),
+                () -> statements.put(check.name(), records.statement(check.job()).stream().toList())));
   }
 
   /** Returns why the attestation of a passed job does not satisfy the check, given the results of the checks before it. */
