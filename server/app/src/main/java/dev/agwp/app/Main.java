@@ -54,7 +54,7 @@ public final class Main implements Runnable {
     // In seconds. Java's 30 would be as long an outage when the name of the database moves to its standby.
     System.getProperties().putIfAbsent("sun.net.inetaddr.ttl", "5");
     RsaKeys.enforceForPeers();
-    Agwp.runAndExit(commandLine(args), args);
+    System.exit(Agwp.run(commandLine(args), args));
   }
 
   /** @param args the arguments to run. Only the command that they name is constructed, because reading all options slows start-up. */

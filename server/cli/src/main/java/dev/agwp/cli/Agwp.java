@@ -43,7 +43,15 @@ public final class Agwp {
 
   public static void main(String[] args) {
     InternalErrors.handleInCurrentThread();
-    runAndExit(InternalErrors.handleIn(commandLine(args)).setParameterExceptionHandler(Arguments::reportUsageError), args);
+    int status = run(InternalErrors.handleIn(commandLine(args)).setParameterExceptionHandler(Arguments::reportUsageError), args);
+    stopHttpClients();
+    System.exit(status);
+  }
+
+  /** The JVM delays its exit by 0.3 s while a thread waits in native code, and Java 17 has no method that closes an HttpClient. */
+  private static void stopHttpClients() {
+    Thread.getAllStackTraces().keySet().stream().filter(thread -> thread.getName().matches("HttpClient-\\d+-SelectorManager"))
+        .forEach(Thread::interrupt);
   }
 
   /** Constructs only the command that the first argument names, because reading the options of all commands slows start-up. */
@@ -54,17 +62,18 @@ public final class Agwp {
         .orElseGet(() -> new CommandLine(new Agwp()));
   }
 
-  public static void runAndExit(CommandLine commandLine, String[] args) {
+  /** Runs a command, and returns its exit status. */
+  public static int run(CommandLine commandLine, String[] args) {
     if (LocaleCharset.hasDamaged(System.getProperty("user.dir") + System.getenv("AGWP_DB"))) {
       // No refusal: much works all the same.
       commandLine.getErr().println("Warning: file names may be wrong, because the working directory or AGWP_DB" + Arguments.IS_UNREADABLE);
     }
     exitIfUnreadable(commandLine, List.of(args));
-    IExecutionStrategy run = commandLine.getExecutionStrategy();
+    IExecutionStrategy strategy = commandLine.getExecutionStrategy();
     int status = commandLine.setExecutionStrategy(parsed -> {
       // Now with those of an @FILE.
       exitIfUnreadable(commandLine, parsed.expandedArgs());
-      return run.execute(parsed);
+      return strategy.execute(parsed);
     }).execute(args);
     // Only println flushes by itself.
     commandLine.getOut().flush();
@@ -72,7 +81,7 @@ public final class Agwp {
       commandLine.getErr().println("The command succeeded, but its output could not be written. Check whether the disk is full.");
       status = OUTPUT_LOST;
     }
-    System.exit(status);
+    return status;
   }
 
   private static void exitIfUnreadable(CommandLine commandLine, List<String> args) {

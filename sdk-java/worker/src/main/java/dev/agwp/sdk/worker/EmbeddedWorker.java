@@ -3,6 +3,7 @@ package dev.agwp.sdk.worker;
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.Worker;
 import dev.agwp.sdk.worker.check.CheckRunner;
+import dev.agwp.sdk.worker.process.Watchdog;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -70,6 +71,7 @@ public final class EmbeddedWorker implements AutoCloseable {
       started.toolchain().close();
       started.worker().close();
     });
+    Watchdog.stopIfIdle();
     lines.awaitWritten();
   }
 }

@@ -18,7 +18,7 @@ import java.util.Set;
  * which the kernel closes with the JVM. It runs beside the commands instead of wrapping them, so it cannot change their input, signals or status.
  */
 @NullMarked
-final class Watchdog {
+public final class Watchdog {
   private static final String SHELL = "/bin/sh";
   /**
    * Waits in a shell, which needs far less memory than a JVM, and starts {@link OrphanKiller} only if trees are left. If Java cannot start, the shell
@@ -58,6 +58,14 @@ final class Watchdog {
   static synchronized void forget(String mark) {
     trees.remove(mark);
     send();
+  }
+
+  /** Ends the watchdog unless a tree is running. The JVM would delay its exit by 0.3 s for the thread that waits for this process. */
+  public static synchronized void stopIfIdle() {
+    if (process != null && trees.isEmpty()) {
+      process.destroyForcibly();
+      process = null;
+    }
   }
 
   private static void send() {
