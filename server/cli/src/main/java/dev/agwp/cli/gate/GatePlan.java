@@ -46,8 +46,8 @@ record GatePlan(List<Step> steps) {
         .filter(check -> unknownArtifacts(check, jobs).isEmpty()).toList());
     Map<String, String> reruns = request.reruns(evaluation, jobs.reuse().outdatedPasses(evaluation)).entrySet().stream()
         .collect(Collectors.toMap(rerun -> rerun.getKey().name(), Map.Entry::getValue));
-    request.reuseWithin().map(maxAge -> new ReuseDiagnosis(backend.server(), jobs, maxAge)).ifPresent(diagnosis -> request.gate().checks()
-        .forEach(check -> jobs.reuse().notFound(check).flatMap(diagnosis::explain).ifPresent(reason -> jobs.reuse().exclude(check, reason))));
+    request.reuseWithin().ifPresent(maxAge -> new ReuseDiagnosis(backend.server(), jobs, maxAge)
+        .explain(request.gate().checks().stream().flatMap(check -> jobs.reuse().notFound(check).stream()).toList()).forEach(jobs.reuse()::exclude));
     return evaluation.checks().stream().map(check -> step(check, jobs, reruns)).toList();
   }
 

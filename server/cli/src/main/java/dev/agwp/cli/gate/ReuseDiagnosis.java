@@ -41,14 +41,18 @@ final class ReuseDiagnosis {
     this.maxAge = maxAge;
   }
 
-  /** Returns nothing if no job with these inputs is found. The server indexes only signed passes, so others are found only among recent jobs. */
-  Optional<String> explain(Inputs inputs) {
-    Check check = inputs.check();
-    ListJobsQuery recent = new ListJobsQuery().queue(check.queue()).name(check.name()).state("succeeded").pageSize(RECENT_JOBS);
-    return server.api().listJobs(recent).getJobs().stream().filter(job -> ranWith(inputs, job)).findFirst()
-        .or(() -> jobs.reuse().find(List.of(inputs), Duration.ofSeconds(Integer.MAX_VALUE), true).values().stream().findFirst()
-            .map(ReusableResult::getJob))
-        .map(job -> reason(check, job));
+  /** Returns a reason for each check that has a job with its inputs. The server indexes only signed passes, so others are found only if recent. */
+  Map<Check, String> explain(List<Inputs> missed) {
+    Map<String, ReusableResult> passes = jobs.reuse().find(missed, Duration.ofSeconds(Integer.MAX_VALUE), true);
+    Map<Check, String> reasons = new HashMap<>();
+    for (Inputs inputs : missed) {
+      Check check = inputs.check();
+      ListJobsQuery recent = new ListJobsQuery().queue(check.queue()).name(check.name()).state("succeeded").pageSize(RECENT_JOBS);
+      server.api().listJobs(recent).getJobs().stream().filter(job -> ranWith(inputs, job)).findFirst()
+          .or(() -> Optional.ofNullable(passes.get(inputs.digest())).map(ReusableResult::getJob))
+          .ifPresent(job -> reasons.put(check, reason(check, job)));
+    }
+    return reasons;
   }
 
   private boolean ranWith(Inputs inputs, Job job) {

@@ -78,7 +78,7 @@ final class ScriptLauncher {
     if (!output.hasStarted()) {
       throw new IOException(output.diagnostics().isEmpty() ? "it ended without a message" : output.diagnostics());
     }
-    if (STOP_SIGNALS.contains(status.orElse(0))) {
+    if (ProcessTree.hasOwnSession() ? STOP_SIGNALS.contains(status.orElse(0)) : status.orElse(0) != 0) {
       // A supervisor that signals every process may reach the worker later. The worker then releases the job instead of failing it.
       Thread.sleep(EXIT_MARGIN.toMillis());
     }

@@ -95,6 +95,11 @@ public final class ProcessTree implements AutoCloseable {
     return new ProcessTree(process, mark, killGrace);
   }
 
+  /** Whether commands run in their own session. Otherwise, the terminal's Ctrl-C reaches them directly. */
+  public static boolean hasOwnSession() {
+    return SETSID != null;
+  }
+
   public ProcessHandle handle() {
     return process.toHandle();
   }

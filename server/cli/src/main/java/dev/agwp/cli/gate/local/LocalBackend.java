@@ -5,6 +5,7 @@ import dev.agwp.checks.git.Git;
 import dev.agwp.cli.client.CallFailed;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.gate.GateBackend;
+import dev.agwp.sdk.AgwpException;
 import dev.agwp.spec.text.InvalidInputException;
 import java.io.IOException;
 import java.net.URI;
@@ -71,7 +72,7 @@ public final class LocalBackend implements GateBackend {
         services.get().startWorker(workerArguments);
       }
       server = Optional.of(connect.apply(services.get().uri(), services.get().token()));
-    } catch (IOException | InterruptedException | IllegalArgumentException failed) {
+    } catch (IOException | InterruptedException | IllegalArgumentException | AgwpException failed) {
       throw new InvalidInputException(CANNOT_START + failed.getMessage());
     }
   }

@@ -3,6 +3,7 @@ package dev.agwp.cli.gate.local;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.agwp.sdk.AgwpClient;
+import dev.agwp.sdk.AgwpException;
 import dev.agwp.sdk.Queries.ListJobsQuery;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.model.ReleaseJobRequest;
@@ -10,6 +11,7 @@ import dev.agwp.sdk.worker.EmbeddedWorker;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,14 +29,13 @@ public final class LocalServices implements AutoCloseable {
 
   private final Path state;
   private final LocalServer server = ServiceLoader.load(LocalServer.class).findFirst().orElseThrow();
-  private final PrintStream workerLog;
   private final CompletableFuture<URI> uri;
+  private Optional<PrintStream> workerLog = Optional.empty();
   private Optional<EmbeddedWorker> worker = Optional.empty();
 
   /** Starts the server in the background. No other process may use the directory. */
-  public LocalServices(Path state) throws IOException {
+  public LocalServices(Path state) {
     this.state = state;
-    workerLog = new PrintStream(state.resolve(WORKER_LOG).toFile(), UTF_8);
     uri = CompletableFuture.supplyAsync(() -> {
       try {
         return server.start(state);
@@ -75,7 +76,8 @@ public final class LocalServices implements AutoCloseable {
   public void startWorker(List<String> arguments) throws IOException, InterruptedException {
     Stream<String> own = Stream.of("--token-file=" + state.resolve(LocalServer.TOKEN), "--key=" + state.resolve(LocalServer.KEY),
         "--checkout=" + state.getParent(), "--label=" + LABEL, "--run-checks");
-    worker = Optional.of(new EmbeddedWorker(Stream.concat(own, arguments.stream()).toList(), workerLog));
+    workerLog = Optional.of(new PrintStream(state.resolve(WORKER_LOG).toFile(), UTF_8));
+    worker = Optional.of(new EmbeddedWorker(Stream.concat(own, arguments.stream()).toList(), workerLog.get()));
     AgwpClient client = client();
     releaseStaleClaims(client);
     worker.get().start(client, uri(), token());
@@ -84,7 +86,14 @@ public final class LocalServices implements AutoCloseable {
   /** A gate that was killed has left its claims, and they would delay their checks until they expire. */
   private static void releaseStaleClaims(AgwpClient client) {
     for (Job job : client.listJobsAll(new ListJobsQuery().state("claimed").worker(LABEL))) {
-      client.releaseJob(job.getJobId(), new ReleaseJobRequest().worker(LABEL).fencingToken(job.getAttempts()));
+      try {
+        client.releaseJob(job.getJobId(), new ReleaseJobRequest().worker(LABEL).fencingToken(job.getAttempts()));
+      } catch (AgwpException failed) {
+        // The server may have just ended an expired claim itself.
+        if (failed.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+          throw failed;
+        }
+      }
     }
   }
 
@@ -98,7 +107,7 @@ public final class LocalServices implements AutoCloseable {
     // A pending interrupt would end the waits for both.
     Thread.interrupted();
     worker.ifPresent(EmbeddedWorker::close);
-    workerLog.close();
+    workerLog.ifPresent(PrintStream::close);
     uri.handle((started, failure) -> true).join();
     server.close();
   }
