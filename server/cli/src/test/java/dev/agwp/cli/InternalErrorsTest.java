@@ -53,7 +53,7 @@ final class InternalErrorsTest {
 
   private Finished gate(CharSequence yaml) throws IOException {
     Files.writeString(directory.resolve("checks.yaml"), yaml);
-    try (ServerSocket unused = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket unused = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return Command.run(directory, Command.java("-Xmx16m", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), Agwp.class.getName(),
           "gate", "--server=http://127.0.0.1:" + unused.getLocalPort(), "--commit", "a".repeat(40), "checks.yaml"));
     }

@@ -36,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 final class GatePlanTest {
   private static final String COMMIT = "git -c user.name=Test -c user.email=test@example.com commit -q --allow-empty -m Change";
   private static final String TOOLCHAIN = "sha256:" + "1".repeat(64);
-  private static final Consumer<ObjectNode> UNCHANGED = predicate -> {};
   private static final String CHECKS = Stream.of("reused", "new", "other-inputs", "old", "buried", "unsandboxed", "toolchain", "no-worker", "failed",
       "unsigned", "unregistered", "revoked", "no-statement", "malformed", "mismatch", "artifact")
       .map(name -> "  " + name + ": {inputs: [src], run: make, queue: " + (name.equals("no-worker") ? "idle" : "checks") + "}\n")
@@ -66,23 +65,23 @@ final class GatePlanTest {
   @Test
   void the_plan_names_why_each_result_is_not_reused() throws IOException {
     api.post("/v1/workers/toolchain", "{\"queues\": [\"checks\"], \"worker\": \"w\", \"toolchain\": \"" + TOOLCHAIN + "\"}").ok();
-    Stream.of("old", "buried").forEach(name -> pass(name, UNCHANGED));
+    Stream.of("old", "buried").forEach(name -> pass(name, predicate -> {}));
     database.change("update reusable_result set finished_at = finished_at - 8 * 86400000");
     database.change("update job set finished_at = finished_at - 8 * 86400000");
     Consumer<ObjectNode> otherInputs = predicate -> predicate.put("input_digest", "sha256:" + "0".repeat(64));
     Stream.generate(() -> "buried").limit(10).forEach(name -> pass(name, otherInputs));
-    Stream.of("reused", "no-worker", "failed").forEach(name -> pass(name, UNCHANGED));
+    Stream.of("reused", "no-worker", "failed").forEach(name -> pass(name, predicate -> {}));
     pass("other-inputs", otherInputs);
     pass("unsandboxed", predicate -> predicate.withObjectProperty("execution").put("sandbox", "none"));
     pass("toolchain", predicate -> predicate.withObjectProperty("execution").put("toolchain", "sha256:" + "2".repeat(64)));
     pass("mismatch", predicate -> predicate.put("queue", "other"));
     pass("artifact", predicate -> predicate.putArray("artifacts").addObject().put("name", "dist/app").put("digest", "sha256:" + "3".repeat(64)));
     run("failed", "failed", predicate -> predicate.put("result", "FAILED"), signedBy(signer));
-    run("unsigned", "passed", UNCHANGED, Signer::bare);
-    run("unregistered", "passed", UNCHANGED, signedBy(Signer.ed25519()));
-    run("revoked", "passed", UNCHANGED, signedBy(revoked));
-    run("no-statement", "passed", UNCHANGED, statement -> "\"summary\": \"none\"");
-    run("malformed", "passed", UNCHANGED, statement -> Signer.bare("{}"));
+    run("unsigned", "passed", predicate -> {}, Signer::bare);
+    run("unregistered", "passed", predicate -> {}, signedBy(Signer.ed25519()));
+    run("revoked", "passed", predicate -> {}, signedBy(revoked));
+    run("no-statement", "passed", predicate -> {}, statement -> "\"summary\": \"none\"");
+    run("malformed", "passed", predicate -> {}, statement -> Signer.bare("{}"));
     revoked.revoke(database);
 
     Map<String, String> plan = plan();

@@ -372,7 +372,7 @@ final class GateTest {
       server = gateway.uri();
       Gate gate = gate(CHAIN);
       JsonNode lint = claim("lint");
-      assertThat(calls).filteredOn(call -> call.startsWith("POST")).extracting(call -> call.split(" ")[1])
+      assertThat(calls).filteredOn(call -> call.startsWith("POST")).extracting(call -> call.split(" ", -1)[1])
           .containsExactly("/v1/gates", "/v1/jobs/batch");
       assertThat(calls.get(0)).startsWith("GET /v1/events");
       gate.awaitOutput("lint  running");

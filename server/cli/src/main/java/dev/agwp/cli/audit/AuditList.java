@@ -17,6 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "list", description = {
     "Lists recent audit events, newest last.",
     "Searches the last " + AuditLog.MAX_SEARCHED + " events, or the whole log with --json and no --limit. Requires a credential for all queues."})
+@SuppressWarnings("NullAway.Init") // picocli sets the fields.
 public final class AuditList extends Listing<AuditEvent> {
   private static final int DEFAULT_LIMIT = 20;
 

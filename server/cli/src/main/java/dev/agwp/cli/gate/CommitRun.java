@@ -44,7 +44,7 @@ public final class CommitRun {
     return new CommitResult(required, results);
   }
 
-  /** @param savesStatements whether the statements are kept for {@code agwp verify} */
+  /** Prints the result and hints, which depend on whether the statements are saved for {@code agwp verify}. */
   public void finish(CommitResult result, boolean savesStatements) {
     display.finish(result.last());
     required.notRunLines().forEach(display::message);

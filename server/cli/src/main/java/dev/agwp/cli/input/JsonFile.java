@@ -30,7 +30,11 @@ public final class JsonFile {
     return file.equals(STANDARD_INPUT) ? "Standard input" : file;
   }
 
-  /** @throws InvalidInputException if the file is unreadable, or if {@link #parse} rejects its content */
+  /**
+   * Reads the object in a file.
+   *
+   * @throws InvalidInputException if the file is unreadable, or if {@link #parse} rejects its content
+   */
   public static JsonNode read(String file) {
     try (InputStream in = file.equals(STANDARD_INPUT) ? System.in : new FileInputStream(file)) {
       byte[] json = in.readNBytes(MAX_BYTES + 1);

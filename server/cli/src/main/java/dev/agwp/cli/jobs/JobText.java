@@ -7,6 +7,7 @@ import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.model.JobError;
 import dev.agwp.spec.text.DisplayText;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 
@@ -26,8 +27,8 @@ public final class JobText {
     if (job.getName() != null) {
       return job.getName();
     }
-    boolean hasPayload = job.getPayload() != null && !job.getPayload().isEmpty();
-    String preview = hasPayload ? Table.startOf(Json.tree(job.getPayload()).toString(), MAX_PREVIEW_WIDTH) : "";
+    Map<String, Object> payload = job.getPayload();
+    String preview = payload == null || payload.isEmpty() ? "" : Table.startOf(Json.tree(payload).toString(), MAX_PREVIEW_WIDTH);
     return (Objects.toString(job.getType(), "") + " " + preview).strip();
   }
 

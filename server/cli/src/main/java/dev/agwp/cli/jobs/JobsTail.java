@@ -19,6 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "tail", description = {
     "Prints new job events, one per line, until Ctrl-C.",
     "The output lags by a second or two, and covers the queues that the credential may access."})
+@SuppressWarnings("NullAway.Init") // picocli sets the fields.
 final class JobsTail extends RemoteCommand {
   @Parameters(arity = "0..1", paramLabel = "TEXT", defaultValue = "",
       description = "Only events whose line contains this text, such as a job ID, queue, worker or event kind (default: all).")

@@ -16,7 +16,7 @@ public final class SearchTerms {
 
   private SearchTerms() {}
 
-  /** @param items a plural noun, such as "dead jobs" */
+  /** Returns the message for an empty list, with the filters that were given. The items are a plural noun, such as "dead jobs". */
   public static String noneFound(String items, CommandSpec command) {
     String terms = command.commandLine().getParseResult().matchedArgs().stream().distinct().filter(SearchTerms::isFilter).map(SearchTerms::text)
         .collect(Collectors.joining(" "));

@@ -12,6 +12,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code agwp leases}. */
 @Command(name = "leases", description = "Lists the active file leases of a repo, newest first.")
+@SuppressWarnings("NullAway.Init") // picocli sets the fields.
 public final class LeasesCommand extends Listing<Lease> {
   @Parameters(paramLabel = "REPO", description = "Repo name, as used by the lease holders.")
   private String repo;

@@ -45,7 +45,7 @@ public final class Table {
     row((Object[]) head);
   }
 
-  /** @param cells as many as there are columns; null or empty for what there is not */
+  /** Adds a row with one cell for each column. A null or empty cell shows a dash. */
   public void row(@Nullable Object... cells) {
     rows.add(Stream.of(cells).map(cell -> Objects.toString(cell, "")).map(cell -> cell.isEmpty() ? EMPTY : DisplayText.printable(cell)).toList());
   }

@@ -21,6 +21,7 @@ import picocli.CommandLine.Parameters;
     description = QueueListing.DESCRIPTION,
     subcommands = {QueuesCommand.ListQueues.class, QueuesCommand.One.class, QueuesCommand.SetOne.class, QueuesCommand.Pause.class,
         QueuesCommand.Resume.class})
+@SuppressWarnings("NullAway.Init") // picocli sets the fields.
 public final class QueuesCommand extends QueueListing {
   /** The list omits each queue's unfenced calls and attestation faults, which only {@code getQueue} returns. */
   public static List<Queue> all(AgwpClient api) {

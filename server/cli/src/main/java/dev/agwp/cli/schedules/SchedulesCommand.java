@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
     description = "Lists cron schedules with their next run, last run and last job.",
     subcommands = {SchedulesCommand.Show.class, SchedulesCommand.SetOne.class, SchedulesCommand.Run.class, SchedulesCommand.Pause.class,
         SchedulesCommand.Resume.class, SchedulesCommand.Remove.class})
+@SuppressWarnings("NullAway.Init") // picocli sets the fields.
 public final class SchedulesCommand extends Listing<Schedule> {
   @Override
   protected List<Schedule> items(Server server) {

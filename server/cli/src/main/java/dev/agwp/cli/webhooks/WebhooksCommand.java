@@ -23,6 +23,7 @@ import picocli.CommandLine.Parameters;
     name = "webhooks",
     description = "Lists webhooks with their delivery position and last error.",
     subcommands = {WebhooksCommand.SetOne.class, WebhooksCommand.Pause.class, WebhooksCommand.Resume.class, WebhooksCommand.Remove.class})
+@SuppressWarnings("NullAway.Init") // picocli sets the fields.
 public final class WebhooksCommand extends Listing<Webhook> {
   private static Stream<Webhook> all(Server server) {
     return server.api().listWebhooksAll(new ListWebhooksQuery().pageSize(1000)).stream();

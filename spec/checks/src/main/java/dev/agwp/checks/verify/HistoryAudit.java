@@ -18,7 +18,7 @@ public final class HistoryAudit {
   /** How a commit is covered. */
   public enum Status { PROVEN, SERIES, UNPROVEN }
 
-  /** @param detail the tip that proves a commit of a series, or why a commit is unproven */
+  /** The verdict on one commit. The detail is the tip that proves a commit of a series, or why a commit is unproven. */
   public record Entry(GitCommit commit, String subject, Status status, String detail) {}
 
   private final Verifier verifier;
