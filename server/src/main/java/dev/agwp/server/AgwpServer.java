@@ -293,11 +293,14 @@ public final class AgwpServer implements AutoCloseable {
 
   private RepeatedWork endingStalls() {
     StalledTransactions stalled = new StalledTransactions(database);
-    return new RepeatedWork("agwp-stalled-transactions", StalledTransactions.LOOK_EVERY_MS, last -> {
-      if (!last) {
-        stalled.end();
+    return new RepeatedWork("agwp-stalled-transactions", StalledTransactions.LOOK_EVERY_MS) {
+      @Override
+      protected void runOnce(boolean last) {
+        if (!last) {
+          stalled.end();
+        }
       }
-    });
+    };
   }
 
   private ReplicaSignals replicaSignals(ClaimWaiters waiters, LeaseWaiters leaseWaiters) {
@@ -344,7 +347,7 @@ public final class AgwpServer implements AutoCloseable {
 
   /** Sets how often events are sealed, and so how soon clients see them. */
   public void sealEvery(long intervalMs) {
-    sequencer.sealEvery(intervalMs);
+    sequencer.repeatEvery(intervalMs);
   }
 
   /** Makes the readiness probe fail. Calls are still served. */

@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Writes signed checkpoints of the audit log into a folder, for somebody who keeps them where the database's owner cannot change them. */
-public final class CheckpointFiles implements AutoCloseable {
+public final class CheckpointFiles extends RepeatedWork {
   private static final Logger LOG = LoggerFactory.getLogger(CheckpointFiles.class);
   private static final String SUFFIX = ".checkpoint";
   private static final Pattern DIGIT = Pattern.compile("\\p{Nd}");
@@ -37,7 +37,6 @@ public final class CheckpointFiles implements AutoCloseable {
   private final Database database;
   private final CheckpointKey key;
   private final Path folder;
-  private final RepeatedWork repeated = new RepeatedWork("agwp-audit-checkpoints", LOOK_EVERY_MS, this::look);
   private final FileWatchdog watchdog;
   private final RareWarning folderFails = new RareWarning(CheckpointFiles.class);
   private final RepeatedFailure databaseFails = new RepeatedFailure(CheckpointFiles.class, "write a checkpoint of the audit log");
@@ -52,6 +51,7 @@ public final class CheckpointFiles implements AutoCloseable {
    * @throws CannotOpenDatabase when it is an older copy, and {@code agwp-server restored} did not run since
    */
   public CheckpointFiles(Database database, CheckpointKey key, Path folder) throws IOException {
+    super("agwp-audit-checkpoints", LOOK_EVERY_MS);
     this.database = database;
     this.key = key;
     watchdog = new FileWatchdog("the checkpoint directory " + folder);
@@ -98,16 +98,13 @@ public final class CheckpointFiles implements AutoCloseable {
     return String.format(Locale.ROOT, "%019d", seq) + SUFFIX;
   }
 
-  public void start() {
-    repeated.start();
-  }
-
   /** Whether the folder did not take the last one, or hangs; the log says why. */
   public boolean isFailing() {
     return failing || watchdog.hangs();
   }
 
-  private void look(boolean last) {
+  @Override
+  protected void runOnce(boolean last) {
     try {
       HeadRow head = database.read(tx -> AuditMapper.of(tx).head());
       // Once more when it stops: the last events of a server should not go without.
@@ -157,10 +154,5 @@ public final class CheckpointFiles implements AutoCloseable {
     } catch (IllegalArgumentException noCheckpoint) {
       return false;
     }
-  }
-
-  @Override
-  public void close() {
-    repeated.close();
   }
 }

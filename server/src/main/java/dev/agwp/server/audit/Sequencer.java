@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * Seals the audit log: gives the events that transactions left their places in one order and chains them (ADR-0020). Every replica runs one;
  * whoever locks the head is the one at work, and the others step aside.
  */
-public final class Sequencer implements AutoCloseable {
+public final class Sequencer extends RepeatedWork {
   private static final Logger LOG = LoggerFactory.getLogger(Sequencer.class);
   private static final int EVENTS_MAX = 2_000;
   /** Events that come meanwhile share one commit. Far below the 5 seconds that are promised. */
@@ -31,26 +31,17 @@ public final class Sequencer implements AutoCloseable {
   private final Counter sealed;
   private final Runnable grown;
   private final int eventsARow;
-  // Once more when it stops, so that a server that was the only one leaves nothing unsealed.
-  private final RepeatedWork repeated = new RepeatedWork("agwp-audit-sequencer", LOOK_EVERY_MS, last -> seal());
 
   /**
    * @param grown is told when this server has sealed events
    * @param compress whether they are sealed as {@link Segment}s
    */
   public Sequencer(Database database, Counter sealed, Runnable grown, boolean compress) {
+    super("agwp-audit-sequencer", LOOK_EVERY_MS);
     this.database = database;
     this.sealed = sealed;
     this.grown = grown;
     eventsARow = compress ? Segment.EVENTS_MAX : 1;
-  }
-
-  public void start() {
-    repeated.start();
-  }
-
-  public void sealEvery(long intervalMs) {
-    repeated.repeatEvery(intervalMs);
   }
 
   /** Seals what is there; not what another server is sealing. */
@@ -129,16 +120,13 @@ public final class Sequencer implements AutoCloseable {
     }
   }
 
-  private void seal() {
+  /** Also seals on the last run, so that a single server leaves nothing unsealed when it stops. */
+  @Override
+  protected void runOnce(boolean last) {
     try {
       sealAll();
     } catch (ApiException | PersistenceException | UniqueViolation | IllegalStateException failed) {
       failure.log(failed);
     }
-  }
-
-  @Override
-  public void close() {
-    repeated.close();
   }
 }

@@ -3,15 +3,14 @@ package dev.agwp.server.queue;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.QueueActivity.Sample;
 import dev.agwp.server.storage.Database;
-import dev.agwp.server.storage.RepeatedFailure;
-import dev.agwp.server.waiting.RepeatedWork;
+import dev.agwp.server.waiting.DatabaseWork;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.ibatis.exceptions.PersistenceException;
 
 /** Samples backlogs, stores this replica's {@link QueueActivity} in the background, and deletes old statistics. */
-public final class HistoryRecorder implements AutoCloseable {
+public final class HistoryRecorder extends DatabaseWork {
   private static final long WRITE_INTERVAL_MS = 2_000;
   private static final int WRITES_PER_BACKLOG_SAMPLE = 5;
   private static final long CLEANUP_INTERVAL_NANOS = Duration.ofMinutes(10).toNanos();
@@ -19,38 +18,30 @@ public final class HistoryRecorder implements AutoCloseable {
 
   private final Database database;
   private final QueueActivity activity;
-  private final RepeatedFailure failure = new RepeatedFailure(HistoryRecorder.class, "store the statistics of queues");
-  private final RepeatedWork repeated = new RepeatedWork("agwp-history-recorder", WRITE_INTERVAL_MS, this::run);
   private long runs;
   private long nextCleanupNanos = System.nanoTime();
 
   public HistoryRecorder(Database database, QueueActivity activity) {
+    super("agwp-history-recorder", WRITE_INTERVAL_MS, "store the statistics of queues");
     this.database = database;
     this.activity = activity;
   }
 
-  public void start() {
-    repeated.start();
-  }
-
-  private void run(boolean stopping) {
+  @Override
+  protected void work(boolean last) {
     // A server that stops does not wait for the database to store approximate statistics.
-    if (stopping) {
+    if (last) {
       return;
     }
-    try {
-      if (runs++ % WRITES_PER_BACKLOG_SAMPLE == 0) {
-        database.read(tx -> HistoryMapper.of(tx).backlogs(BACKLOGS_MAX)).stream().filter(backlog -> backlog.jobs() > 0)
-            .forEach(backlog -> activity.backlog(backlog.queue(), backlog.jobs()));
-      }
-      List<Sample> samples = activity.drain();
-      // The table grows only here, so an idle replica need not write at all.
-      if (!samples.isEmpty()) {
-        store(samples);
-        deleteOldRows();
-      }
-    } catch (ApiException | PersistenceException databaseFailed) {
-      failure.log(databaseFailed);
+    if (runs++ % WRITES_PER_BACKLOG_SAMPLE == 0) {
+      database.read(tx -> HistoryMapper.of(tx).backlogs(BACKLOGS_MAX)).stream().filter(backlog -> backlog.jobs() > 0)
+          .forEach(backlog -> activity.backlog(backlog.queue(), backlog.jobs()));
+    }
+    List<Sample> samples = activity.drain();
+    // The table grows only here, so an idle replica need not write at all.
+    if (!samples.isEmpty()) {
+      store(samples);
+      deleteOldRows();
     }
   }
 
@@ -70,10 +61,5 @@ public final class HistoryRecorder implements AutoCloseable {
       }
       nextCleanupNanos = System.nanoTime() + CLEANUP_INTERVAL_NANOS;
     }
-  }
-
-  @Override
-  public void close() {
-    repeated.close();
   }
 }

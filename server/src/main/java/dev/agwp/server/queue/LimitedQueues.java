@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * The queues whose claims are counted, as this server knows them (ADR-0048). Of one that it does not know yet it claims nothing, but beside one
  * that it knows: the database knows, and this server a second later.
  */
-public final class LimitedQueues implements AutoCloseable {
+public final class LimitedQueues extends RepeatedWork {
   private static final Logger LOG = LoggerFactory.getLogger(LimitedQueues.class);
   private static final long EVERY_MS = 1_000;
   /** Their number tells of a new one, since none ceases to be limited; but for a database that has gone back to what it was before. */
@@ -27,22 +27,24 @@ public final class LimitedQueues implements AutoCloseable {
   private final QueueSignals signals;
   private final Set<String> names = ConcurrentHashMap.newKeySet();
   private final QueueLocks locks = new QueueLocks();
-  private final RepeatedWork repeated = new RepeatedWork("agwp-limited-queues", EVERY_MS, last -> look());
   private long looks;
   private int lastRead;
 
   public LimitedQueues(Database database, QueueSignals signals) {
+    super("agwp-limited-queues", EVERY_MS);
     this.database = database;
     this.signals = signals;
   }
 
+  @Override
   public void start() {
-    look();
-    repeated.start();
+    runOnce(false);
+    super.start();
   }
 
   /** Counts before it reads: with a queue for each branch they are tens of thousands after some years. */
-  private void look() {
+  @Override
+  protected void runOnce(boolean last) {
     try {
       if (looks++ % READ_ANYWAY_EVERY == 0 || database.read(tx -> QueueMapper.of(tx).countLimited()) != lastRead) {
         List<String> all = database.read(tx -> QueueMapper.of(tx).limited());
@@ -97,10 +99,5 @@ public final class LimitedQueues implements AutoCloseable {
       queues.stream().filter(names::contains).distinct()
           .forEach(queue -> tx.participant(AfterCommit.class).tell(() -> signals.mayBeClaimable(queue)));
     }
-  }
-
-  @Override
-  public void close() {
-    repeated.close();
   }
 }

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * Takes the oldest events from the audit log. A signed checkpoint stands for them from then on, with which what is left goes on being verified
  * (ADR-0035). A log that is not as it was sealed is not cut.
  */
-public final class CutLog implements AutoCloseable {
+public final class CutLog extends RepeatedWork {
   private static final Logger LOG = LoggerFactory.getLogger(CutLog.class);
   private static final int EVENTS_AT_ONCE = 5_000;
   private static final long EVERY_MS = 1_000;
@@ -37,7 +37,6 @@ public final class CutLog implements AutoCloseable {
   private final List<CheckpointKey> otherKeys;
   private final Archive archive;
   private final Turn turn;
-  private final RepeatedWork repeated = new RepeatedWork("agwp-audit-cut", EVERY_MS, this::work);
 
   /**
    * It begins with {@link #start}.
@@ -48,6 +47,7 @@ public final class CutLog implements AutoCloseable {
    * @param archive where the events are written before; null for nowhere
    */
   public CutLog(Database database, Retention retention, CheckpointKey key, List<CheckpointKey> otherKeys, Archive archive) {
+    super("agwp-audit-cut", EVERY_MS);
     this.database = database;
     this.kept = retention.audit();
     this.key = key;
@@ -56,9 +56,10 @@ public final class CutLog implements AutoCloseable {
     this.turn = Turn.eachMinute(database, retention);
   }
 
+  @Override
   public void start() {
     if (kept != null) {
-      repeated.start();
+      super.start();
     }
   }
 
@@ -67,7 +68,8 @@ public final class CutLog implements AutoCloseable {
     return turn.isFailing();
   }
 
-  private void work(boolean last) {
+  @Override
+  protected void runOnce(boolean last) {
     if (last || !turn.isTime()) {
       return;
     }
@@ -78,7 +80,7 @@ public final class CutLog implements AutoCloseable {
       // One time for the whole turn: on a busy server some event has always just got old, and nobody else would have a turn again.
       Instant until = now().minus(kept);
       boolean more = true;
-      while (more && !repeated.isStopping() && turn.mayRemove()) {
+      while (more && !isStopping() && turn.mayRemove()) {
         more = cutSome(until);
       }
       turn.release();
@@ -141,10 +143,5 @@ public final class CutLog implements AutoCloseable {
     while (database.inTransaction(tx -> AuditMapper.of(tx).removeCut(upToSeq, EVENTS_AT_ONCE)) > 0) {
       turn.keep();
     }
-  }
-
-  @Override
-  public void close() {
-    repeated.close();
   }
 }

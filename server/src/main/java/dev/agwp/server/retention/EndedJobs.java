@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * Removes jobs that ended long enough ago, with their attestations: each minute one of the replicas looks through all queues, and takes a few
  * away at a time, so that nobody waits for it (ADR-0033). Where there is an archive they are in it before (ADR-0035).
  */
-public final class EndedJobs implements AutoCloseable {
+public final class EndedJobs extends RepeatedWork {
   private static final Logger LOG = LoggerFactory.getLogger(EndedJobs.class);
   private static final int JOBS_AT_ONCE = 1_000;
   /** So many more are removed than are enqueued: with a fixed number a busy server would never catch up. */
@@ -46,7 +46,6 @@ public final class EndedJobs implements AutoCloseable {
   private final Counter removed;
   private final Turn turn;
   private final Overdue overdue;
-  private final RepeatedWork repeated = new RepeatedWork("agwp-retention", EVERY_MS, this::work);
   /** What is still to be looked through, and the last job that was looked at in the first of them. */
   private final Deque<Shelf> shelves = new ArrayDeque<>();
   private long lastSeq;
@@ -65,6 +64,7 @@ public final class EndedJobs implements AutoCloseable {
 
   /** @param archive where the jobs are written before; null for nowhere */
   public EndedJobs(Database database, Retention retention, Archive archive, Counter removed) {
+    super("agwp-retention", EVERY_MS);
     this.database = database;
     this.retention = retention;
     this.archive = archive;
@@ -73,16 +73,13 @@ public final class EndedJobs implements AutoCloseable {
     this.overdue = new Overdue(database, retention);
   }
 
-  public void start() {
-    repeated.start();
-  }
-
   /** For how long the oldest job that is still there should have been gone, as of a minute ago at most; 0 where there is none. */
   public long overdueSeconds() {
     return overdue.seconds();
   }
 
-  private void work(boolean last) {
+  @Override
+  protected void runOnce(boolean last) {
     try {
       if (last && !isIdle()) {
         // Another replica need not wait until it is sure that nobody is at it.
@@ -99,7 +96,7 @@ public final class EndedJobs implements AutoCloseable {
       long begunNanos = System.nanoTime();
       long enqueued = enqueuedMeanwhile();
       // No pause where the database is busy and takes longer: else more might end than is removed.
-      for (long gone = 0; !isIdle() && !repeated.isStopping() && gone < enqueued + allowedSince(begunNanos);) {
+      for (long gone = 0; !isIdle() && !isStopping() && gone < enqueued + allowedSince(begunNanos);) {
         overdue.lookEachMinute();
         if (found.isEmpty()) {
           find();
@@ -251,10 +248,5 @@ public final class EndedJobs implements AutoCloseable {
           .with(Field.DETAIL, "jobs=" + jobIds.size() + " kept_seconds=" + old.shelf().keptSeconds()));
     }
     return jobIds.size();
-  }
-
-  @Override
-  public void close() {
-    repeated.close();
   }
 }

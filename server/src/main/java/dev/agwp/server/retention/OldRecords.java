@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * Removes what is kept for a time of its own: attestations apart from their jobs, leases that ended, and integrations. Also removes gates without
  * jobs. Each hour one of the replicas goes through them, a few at a time (ADR-0036).
  */
-public final class OldRecords implements AutoCloseable {
+public final class OldRecords extends RepeatedWork {
   private static final Logger LOG = LoggerFactory.getLogger(OldRecords.class);
   private static final int REPOS_AT_ONCE = 100;
   private static final int RECORDS_A_FILE = 50_000;
@@ -39,8 +39,6 @@ public final class OldRecords implements AutoCloseable {
   private final Retention retention;
   private final Archive archive;
   private final Turn turn;
-  private final RepeatedWork repeated = new RepeatedWork("agwp-old-records", EVERY_MS, this::work);
-  private volatile boolean closing;
 
   /**
    * One kind of them.
@@ -74,14 +72,11 @@ public final class OldRecords implements AutoCloseable {
 
   /** @param archive where they are written before; null for nowhere */
   public OldRecords(Database database, Retention retention, Archive archive) {
+    super("agwp-old-records", EVERY_MS);
     this.database = database;
     this.retention = retention;
     this.archive = archive;
     this.turn = Turn.eachHour(database, retention);
-  }
-
-  public void start() {
-    repeated.start();
   }
 
   /** Whether the last try failed; the log says why. */
@@ -89,7 +84,8 @@ public final class OldRecords implements AutoCloseable {
     return turn.isFailing();
   }
 
-  private void work(boolean last) {
+  @Override
+  protected void runOnce(boolean last) {
     if (last || !turn.isTime()) {
       return;
     }
@@ -162,7 +158,7 @@ public final class OldRecords implements AutoCloseable {
   /** Empty when there are no more. */
   private <R> List<Old<R>> next(Kind<R> kind) {
     List<R> old = List.of();
-    while (old != null && old.isEmpty() && !closing) {
+    while (old != null && old.isEmpty() && !isStopping()) {
       turn.keep();
       old = kind.find(database);
     }
@@ -172,7 +168,7 @@ public final class OldRecords implements AutoCloseable {
   /** Removes them all, as many at a time as go into a file of the archive, which is closed before. */
   private <R> void remove(String name, Supplier<List<Old<R>>> all) throws IOException {
     List<Old<R>> next = all.get();
-    while (!next.isEmpty() && !closing) {
+    while (!next.isEmpty() && !isStopping()) {
       List<Old<R>> some = new ArrayList<>();
       for (long records = 0, bytes = 0; !next.isEmpty() && records < RECORDS_A_FILE && bytes < Portion.BYTES_A_FILE; next = all.get()) {
         for (Old<R> old : next) {
@@ -210,11 +206,5 @@ public final class OldRecords implements AutoCloseable {
         file.keepAs(ArchivedJobs.fileName(name, now));
       }
     }
-  }
-
-  @Override
-  public void close() {
-    closing = true;
-    repeated.close();
   }
 }

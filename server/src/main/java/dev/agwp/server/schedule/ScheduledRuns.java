@@ -10,9 +10,8 @@ import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.AfterCommit;
 import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.Database;
-import dev.agwp.server.storage.RepeatedFailure;
 import dev.agwp.server.storage.Transaction;
-import dev.agwp.server.waiting.RepeatedWork;
+import dev.agwp.server.waiting.DatabaseWork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Enqueues the jobs of schedules whose time has come. The transaction that stores a job moves its schedule on, so no other server does it too. */
-public final class ScheduledRuns implements AutoCloseable {
+public final class ScheduledRuns extends DatabaseWork {
   private static final Logger LOG = LoggerFactory.getLogger(ScheduledRuns.class);
   private static final long LOOK_EVERY_MS = 1_000;
   private static final int SCHEDULES_MAX = 100;
@@ -37,7 +36,6 @@ public final class ScheduledRuns implements AutoCloseable {
   private static final long MADE_UP_FOR_MS = Duration.ofDays(1).toMillis();
 
   private final Database database;
-  private final RepeatedFailure failure = new RepeatedFailure(ScheduledRuns.class, "enqueue jobs of schedules");
   private final EnqueueJob enqueue;
   private final Traces traces;
   private final Set<String> unknownZones = new HashSet<>();
@@ -46,7 +44,6 @@ public final class ScheduledRuns implements AutoCloseable {
   /** For one look, which goes on until all have caught up. */
   private final Set<String> toldMissed = new HashSet<>();
   private final Set<String> toldUnreadable = new HashSet<>();
-  private final RepeatedWork repeated = new RepeatedWork("agwp-schedules", LOOK_EVERY_MS, last -> runDue());
   /** The name of the one whose job is being stored; null for none. */
   private String running;
   /** When the last was left out. */
@@ -59,30 +56,24 @@ public final class ScheduledRuns implements AutoCloseable {
   }
 
   public ScheduledRuns(Database database, EnqueueJob enqueue, Traces traces) {
+    super("agwp-schedules", LOOK_EVERY_MS, "enqueue jobs of schedules");
     this.database = database;
     this.enqueue = enqueue;
     this.traces = traces;
   }
 
-  public void start() {
-    repeated.start();
-  }
-
-  private void runDue() {
+  @Override
+  protected void work(boolean last) {
     leftOut.clear();
     toldMissed.clear();
-    try {
-      boolean mayBeMore = true;
-      while (mayBeMore && !repeated.isStopping()) {
-        // Without room they stay due, and are missed as if no server ran.
-        database.checkRoom(Deadline.NONE);
-        mayBeMore = runSome();
-        if (System.nanoTime() - leftOutNanos > TimeUnit.MILLISECONDS.toNanos(LOOK_EVERY_MS)) {
-          leftOut.clear();
-        }
+    boolean mayBeMore = true;
+    while (mayBeMore && !isStopping()) {
+      // Without room they stay due, and are missed as if no server ran.
+      database.checkRoom(Deadline.NONE);
+      mayBeMore = runSome();
+      if (System.nanoTime() - leftOutNanos > TimeUnit.MILLISECONDS.toNanos(LOOK_EVERY_MS)) {
+        leftOut.clear();
       }
-    } catch (ApiException | PersistenceException databaseFailed) {
-      failure.log(databaseFailed);
     }
   }
 
@@ -184,10 +175,5 @@ public final class ScheduledRuns implements AutoCloseable {
     }
     enqueued.add(job);
     return schedule.ran(schedule.nextAt(), job.jobId());
-  }
-
-  @Override
-  public void close() {
-    repeated.close();
   }
 }

@@ -6,27 +6,22 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** Work on a thread of its own, every so often until it is closed, and once more then. */
-public final class RepeatedWork implements AutoCloseable {
+public abstract class RepeatedWork implements AutoCloseable {
   private static final long STOP_WITHIN_MS = 10_000;
 
   private volatile long everyMs;
-  private final Work work;
   private final CountDownLatch stopping = new CountDownLatch(1);
   private final Semaphore wakeups = new Semaphore(0);
   private final Thread thread;
   private boolean last;
 
-  /** What is done each time. */
-  public interface Work {
-    /** @param last whether it is closed and this was the last time */
-    void run(boolean last);
-  }
-
-  public RepeatedWork(String name, long everyMs, Work work) {
+  protected RepeatedWork(String name, long everyMs) {
     this.everyMs = everyMs;
-    this.work = work;
     thread = Background.loop(name, this::run);
   }
+
+  /** Does the work once. {@code last} is true for the final run, which {@link #close} triggers. */
+  protected abstract void runOnce(boolean last);
 
   public void start() {
     thread.start();
@@ -48,7 +43,7 @@ public final class RepeatedWork implements AutoCloseable {
   private void run() {
     while (!last) {
       last = stops();
-      work.run(last);
+      runOnce(last);
     }
   }
 

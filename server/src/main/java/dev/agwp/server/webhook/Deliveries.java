@@ -6,8 +6,7 @@ import dev.agwp.server.message.AuditEvent;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.ErrorCode;
 import dev.agwp.server.storage.Database;
-import dev.agwp.server.storage.RepeatedFailure;
-import dev.agwp.server.waiting.RepeatedWork;
+import dev.agwp.server.waiting.DatabaseWork;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.ws.rs.core.Response;
@@ -24,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends events to webhooks. A server takes a turn at one as a worker claims a job: for a time, and with a token (ADR-0051). */
-public final class Deliveries implements AutoCloseable {
+public final class Deliveries extends DatabaseWork {
   private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
   private static final long LOOK_EVERY_MS = 500;
   private static final int AT_ONCE = 100;
@@ -40,7 +39,6 @@ public final class Deliveries implements AutoCloseable {
   private static final int WAIT_SECONDS_MAX = 3_600;
 
   private final Database database;
-  private final RepeatedFailure failure = new RepeatedFailure(Deliveries.class, "deliver webhook events");
   private final Duration turnLength;
   private final Sender sender;
   private final Counter delivered;
@@ -48,12 +46,12 @@ public final class Deliveries implements AutoCloseable {
   private final Semaphore free = new Semaphore(AT_ONCE);
   private final Semaphore reading = new Semaphore(READING_MAX, true);
   private final ExecutorService threads = Executors.newCachedThreadPool(task -> new Thread(task, "agwp-webhook"));
-  private final RepeatedWork repeated = new RepeatedWork("agwp-webhooks", LOOK_EVERY_MS, last -> takeTurns());
   /** What fails from then on is not the fault of its receiver. */
   private volatile boolean brokenOff;
 
   /** Without destinations it does nothing, and leaves webhooks to the replicas that have some. */
   public Deliveries(Database database, Destinations destinations, MeterRegistry metrics) {
+    super("agwp-webhooks", LOOK_EVERY_MS, "deliver webhook events");
     this.database = database;
     turnLength = turnLength(destinations);
     sender = destinations.areNone() ? null : new Sender(destinations, AT_ONCE);
@@ -70,29 +68,27 @@ public final class Deliveries implements AutoCloseable {
     return Counter.builder("agwp.webhook.deliveries").description("Events sent to webhooks").tag("outcome", outcome).register(metrics);
   }
 
+  @Override
   public void start() {
     if (sender != null) {
-      repeated.start();
+      super.start();
     }
   }
 
-  private void takeTurns() {
-    try {
-      while (!repeated.isStopping() && hasRoomSoon()) {
-        String turn = UUID.randomUUID().toString();
-        List<WebhookRow> due = database.inTransaction(tx -> WebhookMapper.of(tx).takeTurns(turn, turnLength.toMillis(), free.availablePermits()));
-        if (due.isEmpty()) {
-          return;
-        }
-        SharedReading read = due.size() == 1 ? SharedReading.NONE : readFor(due, turn);
-        for (WebhookRow webhook : due.stream().filter(each -> !read.passes(each)).toList()) {
-          EventWindow first = read.wanted().get(webhook);
-          free.acquireUninterruptibly();
-          begin(() -> turn(webhook, first));
-        }
+  @Override
+  protected void work(boolean last) {
+    while (!isStopping() && hasRoomSoon()) {
+      String turn = UUID.randomUUID().toString();
+      List<WebhookRow> due = database.inTransaction(tx -> WebhookMapper.of(tx).takeTurns(turn, turnLength.toMillis(), free.availablePermits()));
+      if (due.isEmpty()) {
+        return;
       }
-    } catch (ApiException | PersistenceException databaseFailed) {
-      failure.log(databaseFailed);
+      SharedReading read = due.size() == 1 ? SharedReading.NONE : readFor(due, turn);
+      for (WebhookRow webhook : due.stream().filter(each -> !read.passes(each)).toList()) {
+        EventWindow first = read.wanted().get(webhook);
+        free.acquireUninterruptibly();
+        begin(() -> turn(webhook, first));
+      }
     }
   }
 
@@ -230,12 +226,12 @@ public final class Deliveries implements AutoCloseable {
   /** Notes how far it came; false when the turn is lost or over. */
   private boolean goesOn(WebhookRow webhook, long afterSeq, long endNanos) {
     return database.inTransaction(tx -> WebhookMapper.of(tx).moveOn(webhook, afterSeq)) == 1 && System.nanoTime() - endNanos < 0
-        && !repeated.isStopping();
+        && !isStopping();
   }
 
   @Override
   public void close() {
-    repeated.close();
+    super.close();
     threads.shutdown();
     awaitTurns(SENDING);
     if (sender != null) {

@@ -1,16 +1,13 @@
 package dev.agwp.server.worker;
 
-import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
-import dev.agwp.server.storage.RepeatedFailure;
-import dev.agwp.server.waiting.RepeatedWork;
+import dev.agwp.server.waiting.DatabaseWork;
 import dev.agwp.server.worker.WorkerContacts.Unstored;
 import java.time.Duration;
 import java.util.List;
-import org.apache.ibatis.exceptions.PersistenceException;
 
 /** Stores this replica's {@link WorkerContacts} in the background, and deletes the workers that are no longer listed. */
-public final class WorkerRecorder implements AutoCloseable {
+public final class WorkerRecorder extends DatabaseWork {
   /** How long a worker is listed after its last contact. */
   static final Duration LISTED_FOR = Duration.ofMinutes(10);
   private static final long POLL_INTERVAL_MS = 1_000;
@@ -19,28 +16,20 @@ public final class WorkerRecorder implements AutoCloseable {
 
   private final Database database;
   private final WorkerContacts contacts;
-  private final RepeatedFailure failure = new RepeatedFailure(WorkerRecorder.class, "store the contacts of workers");
-  private final RepeatedWork repeated = new RepeatedWork("agwp-worker-recorder", POLL_INTERVAL_MS, last -> flush());
   private long nextCleanupNanos = System.nanoTime();
 
   public WorkerRecorder(Database database, WorkerContacts contacts) {
+    super("agwp-worker-recorder", POLL_INTERVAL_MS, "store the contacts of workers");
     this.database = database;
     this.contacts = contacts;
   }
 
-  public void start() {
-    repeated.start();
-  }
-
-  private void flush() {
+  @Override
+  protected void work(boolean last) {
     List<Unstored> due = contacts.due();
-    try {
-      // A server that stops does not wait for the database, because its workers continue on another replica.
-      for (int from = 0; from < due.size() && !repeated.isStopping(); from += BATCH_SIZE) {
-        store(due.subList(from, Math.min(from + BATCH_SIZE, due.size())));
-      }
-    } catch (ApiException | PersistenceException databaseFailed) {
-      failure.log(databaseFailed);
+    // A server that stops does not wait for the database, because its workers continue on another replica.
+    for (int from = 0; from < due.size() && !isStopping(); from += BATCH_SIZE) {
+      store(due.subList(from, Math.min(from + BATCH_SIZE, due.size())));
     }
   }
 
@@ -56,10 +45,5 @@ public final class WorkerRecorder implements AutoCloseable {
 
   private WorkerMapper.Contact row(Unstored contact) {
     return new WorkerMapper.Contact(contact.holder().name(), contact.queues().isEmpty() ? null : contact.queues(), contacts.ageMs(contact));
-  }
-
-  @Override
-  public void close() {
-    repeated.close();
   }
 }

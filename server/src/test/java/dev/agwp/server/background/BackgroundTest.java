@@ -53,9 +53,12 @@ final class BackgroundTest {
 
   @Test
   void repeated_work_that_fails_the_last_time_is_not_done_again() {
-    RepeatedWork work = new RepeatedWork("failing-work", Long.MAX_VALUE, last -> {
-      throw new IllegalStateException("run " + runs.incrementAndGet());
-    });
+    RepeatedWork work = new RepeatedWork("failing-work", Long.MAX_VALUE) {
+      @Override
+      protected void runOnce(boolean last) {
+        throw new IllegalStateException("run " + runs.incrementAndGet());
+      }
+    };
     work.start();
 
     work.close();

@@ -35,7 +35,7 @@ import org.apache.ibatis.exceptions.PersistenceException;
  * Changes many jobs, a few in a transaction, from the newest to the oldest. The transaction notes how far it came, so that whichever server goes on
  * changes none twice.
  */
-public final class JobChanges implements AutoCloseable {
+public final class JobChanges extends RepeatedWork {
   private static final long LOOK_EVERY_MS = 500;
   /** Few enough that a worker whose job is among them does not notice. */
   private static final int JOBS_MAX = 100;
@@ -47,7 +47,6 @@ public final class JobChanges implements AutoCloseable {
   private final Database database;
   private final RepeatedFailure failure = new RepeatedFailure(JobChanges.class, "run bulk operations");
   private final JobWrites writes;
-  private final RepeatedWork repeated = new RepeatedWork("agwp-job-changes", LOOK_EVERY_MS, this::run);
   /** Null for all changes. */
   private volatile String onlyId;
   /** The change of the latest step. */
@@ -57,12 +56,9 @@ public final class JobChanges implements AutoCloseable {
   private long passedOverSinceNanos;
 
   public JobChanges(Database database, JobWrites writes) {
+    super("agwp-job-changes", LOOK_EVERY_MS);
     this.database = database;
     this.writes = writes;
-  }
-
-  public void start() {
-    repeated.start();
   }
 
   /** In place of {@link #start}, and as often as one likes: from now on it goes on with this change and no other. */
@@ -84,10 +80,11 @@ public final class JobChanges implements AutoCloseable {
     };
   }
 
-  private void run(boolean last) {
+  @Override
+  protected void runOnce(boolean last) {
     try {
       boolean mayBeMore = !last;
-      while (mayBeMore && !repeated.isStopping()) {
+      while (mayBeMore && !isStopping()) {
         mayBeMore = goOn();
       }
     } catch (ApiException | PersistenceException | UniqueViolation failed) {
@@ -177,10 +174,5 @@ public final class JobChanges implements AutoCloseable {
       return false;
     }
     return job.uniqueKey() == null || JobMapper.of(tx).findLiveByUniqueKey(job.queue(), job.uniqueKey()) == null;
-  }
-
-  @Override
-  public void close() {
-    repeated.close();
   }
 }

@@ -3,25 +3,21 @@ package dev.agwp.server.job.deadline;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.write.JobEvents;
 import dev.agwp.server.job.write.JobWrites;
-import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
-import dev.agwp.server.storage.RepeatedFailure;
 import dev.agwp.server.storage.Transaction;
-import dev.agwp.server.waiting.RepeatedWork;
+import dev.agwp.server.waiting.DatabaseWork;
 import java.util.List;
-import org.apache.ibatis.exceptions.PersistenceException;
 
 /** Marks jobs as dead that were not claimed before their {@code start_by}. Every replica runs one. */
-public final class StartDeadlines implements AutoCloseable {
+public final class StartDeadlines extends DatabaseWork {
   private static final long INTERVAL_MS = 500;
   private static final int BATCH_SIZE = 100;
 
   private final Database database;
   private final JobWrites writes;
-  private final RepeatedFailure failure = new RepeatedFailure(StartDeadlines.class, "check the start deadlines of jobs");
-  private final RepeatedWork repeated = new RepeatedWork("agwp-start-deadlines", INTERVAL_MS, last -> expireAll());
 
   public StartDeadlines(Database database, JobWrites writes) {
+    super("agwp-start-deadlines", INTERVAL_MS, "check the start deadlines of jobs");
     this.database = database;
     this.writes = writes;
   }
@@ -40,24 +36,22 @@ public final class StartDeadlines implements AutoCloseable {
     return startBy <= job.createdAt();
   }
 
+  @Override
   public void start() {
     // Deadlines may have passed while no server was running.
-    repeated.wake();
-    repeated.start();
+    wake();
+    super.start();
   }
 
-  private void expireAll() {
-    try {
-      boolean more = !repeated.isStopping() && database.read(tx -> DeadlineMapper.of(tx).anyPassed());
-      while (more && !repeated.isStopping()) {
-        more = database.inTransaction(tx -> {
-          List<String> jobIds = DeadlineMapper.of(tx).takePassed(BATCH_SIZE);
-          jobIds.forEach(jobId -> expire(tx, writes, jobId));
-          return jobIds.size() == BATCH_SIZE;
-        });
-      }
-    } catch (ApiException | PersistenceException databaseFailed) {
-      failure.log(databaseFailed);
+  @Override
+  protected void work(boolean last) {
+    boolean more = !isStopping() && database.read(tx -> DeadlineMapper.of(tx).anyPassed());
+    while (more && !isStopping()) {
+      more = database.inTransaction(tx -> {
+        List<String> jobIds = DeadlineMapper.of(tx).takePassed(BATCH_SIZE);
+        jobIds.forEach(jobId -> expire(tx, writes, jobId));
+        return jobIds.size() == BATCH_SIZE;
+      });
     }
   }
 
@@ -66,10 +60,5 @@ public final class StartDeadlines implements AutoCloseable {
     if (dead != null) {
       writes.changed(tx, List.of(JobEvents.notStarted(dead)));
     }
-  }
-
-  @Override
-  public void close() {
-    repeated.close();
   }
 }

@@ -2,51 +2,45 @@ package dev.agwp.server.job.graph;
 
 import dev.agwp.server.job.write.JobEvents;
 import dev.agwp.server.job.write.JobWrites;
-import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
-import dev.agwp.server.storage.RepeatedFailure;
 import dev.agwp.server.storage.Transaction;
-import dev.agwp.server.waiting.RepeatedWork;
+import dev.agwp.server.waiting.DatabaseWork;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.apache.ibatis.exceptions.PersistenceException;
 
 /** Frees jobs whose dependencies have passed, and cancels those for which one did not (ADR-0050). Every replica runs one. */
-public final class BlockedJobs implements AutoCloseable {
+public final class BlockedJobs extends DatabaseWork {
   private static final long LOOK_EVERY_MS = 500;
   private static final int SETTLED_MAX = 100;
 
   private final Database database;
-  private final RepeatedFailure failure = new RepeatedFailure(BlockedJobs.class, "check blocked jobs");
   private final JobWrites writes;
-  private final RepeatedWork repeated = new RepeatedWork("agwp-blocked-jobs", LOOK_EVERY_MS, last -> settleAll());
 
   public BlockedJobs(Database database, JobWrites writes) {
+    super("agwp-blocked-jobs", LOOK_EVERY_MS, "check blocked jobs");
     this.database = database;
     this.writes = writes;
   }
 
+  @Override
   public void start() {
-    writes.onDependenciesChanged(repeated::wake);
-    repeated.start();
+    writes.onDependenciesChanged(this::wake);
+    super.start();
   }
 
-  private void settleAll() {
-    try {
-      drain(DependencyMapper::anyOrphans, tx -> OrphanedChildren.cancelSome(tx, writes));
-      drain(DependencyMapper::anyUnsettled, this::settle);
-    } catch (ApiException | PersistenceException databaseFailed) {
-      failure.log(databaseFailed);
-    }
+  @Override
+  protected void work(boolean last) {
+    drain(DependencyMapper::anyOrphans, tx -> OrphanedChildren.cancelSome(tx, writes));
+    drain(DependencyMapper::anyUnsettled, this::settle);
   }
 
   private void drain(Predicate<DependencyMapper> hasWork, Function<Transaction, Boolean> batch) {
-    boolean mayBeMore = !repeated.isStopping() && database.read(tx -> hasWork.test(DependencyMapper.of(tx)));
-    while (mayBeMore && !repeated.isStopping()) {
+    boolean mayBeMore = !isStopping() && database.read(tx -> hasWork.test(DependencyMapper.of(tx)));
+    while (mayBeMore && !isStopping()) {
       mayBeMore = database.inTransaction(batch);
     }
   }
@@ -63,10 +57,5 @@ public final class BlockedJobs implements AutoCloseable {
     writes.mayBeClaimable(tx,
         ended.stream().map(DependencyMapper.Ended::jobId).distinct().map(dependencies::unblock).filter(Objects::nonNull).toList());
     return ended.size() == SETTLED_MAX;
-  }
-
-  @Override
-  public void close() {
-    repeated.close();
   }
 }

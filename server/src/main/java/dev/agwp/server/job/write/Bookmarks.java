@@ -5,11 +5,9 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.Stretch;
 import dev.agwp.server.job.write.BookmarkMapper.Horizon;
-import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.DatabaseKind;
-import dev.agwp.server.storage.RepeatedFailure;
-import dev.agwp.server.waiting.RepeatedWork;
+import dev.agwp.server.waiting.DatabaseWork;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -17,13 +15,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
-import org.apache.ibatis.exceptions.PersistenceException;
 
 /**
  * Where claims begin while somebody holds an old snapshot of PostgreSQL. All jobs that were claimed since are still in the indexes then, and a claim
  * that began at their heads would read each of them. It gets the same jobs either way (ADR-0059). Until this is started it knows of none.
  */
-public final class Bookmarks implements AutoCloseable {
+public final class Bookmarks extends DatabaseWork {
   private static final long EVERY_MS = 1_000;
   private static final int QUEUES_MAX = 1_000;
   /** Of one queue. Each costs a claim up to three look-ups. */
@@ -34,22 +31,22 @@ public final class Bookmarks implements AutoCloseable {
   private static final int FORGOTTEN_MAX = 20_000;
 
   private final Database database;
-  private final RepeatedFailure failure = new RepeatedFailure(Bookmarks.class, "update the starting points of claims");
   /** By queue, the highest first. No statement tells of which priorities the rows are that it cannot see: these are those that were claimed here. */
   private final Cache<String, Set<Integer>> priorities = Caffeine.newBuilder().maximumSize(QUEUES_MAX).expireAfterAccess(QUEUE_KEPT_FOR).build();
-  private final RepeatedWork repeated = new RepeatedWork("agwp-bookmarks", EVERY_MS, this::lookUnless);
   private final Lookout lookout;
   private long lookedNanos = System.nanoTime();
   private long forgottenMs;
 
   public Bookmarks(Database database) {
+    super("agwp-bookmarks", EVERY_MS, "update the starting points of claims");
     this.database = database;
     lookout = new Lookout(database);
   }
 
+  @Override
   public void start() {
     if (database.kind() == DatabaseKind.POSTGRESQL) {
-      repeated.start();
+      super.start();
     }
   }
 
@@ -83,13 +80,10 @@ public final class Bookmarks implements AutoCloseable {
     return lookout.found().bookmarks().size();
   }
 
-  private void lookUnless(boolean last) {
-    try {
-      if (!last) {
-        look();
-      }
-    } catch (ApiException | PersistenceException databaseFailed) {
-      failure.log(databaseFailed);
+  @Override
+  protected void work(boolean last) {
+    if (!last) {
+      look();
     }
   }
 
@@ -112,10 +106,5 @@ public final class Bookmarks implements AutoCloseable {
         && database.inTransaction(tx -> BookmarkMapper.of(tx).forget(nowMs - 2 * Watch.LASTS_MS, FORGOTTEN_MAX)) < FORGOTTEN_MAX) {
       forgottenMs = nowMs;
     }
-  }
-
-  @Override
-  public void close() {
-    repeated.close();
   }
 }
