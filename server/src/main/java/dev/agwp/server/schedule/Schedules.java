@@ -5,7 +5,6 @@ import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
 import static dev.agwp.server.problem.ErrorCode.NOT_FOUND;
 import static dev.agwp.server.problem.ErrorCode.PERMISSION_DENIED;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
@@ -30,7 +29,6 @@ import dev.agwp.server.storage.Transaction;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.Event.Field;
 import dev.agwp.spec.audit.EventKind;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -163,7 +161,7 @@ final class Schedules {
       throw new ApiException(INVALID_ARGUMENT, "job must not set name or after: have its worker enqueue the dependent jobs").at("job");
     }
     database.checkRoom(context.deadline());
-    String text = text(job);
+    String text = Json.write(job);
     if (ScheduleRow.read(text, EnqueueJobRequest.class).isEmpty()) {
       // As 10e2147483647, which is written with an exponent that is one greater.
       throw new ApiException(INVALID_ARGUMENT, "job.payload contains a number with too many digits or too large an exponent; send it as a string")
@@ -175,14 +173,6 @@ final class Schedules {
   private static void checkOmitted(String field, Object value) {
     if (value != null) {
       throw new ApiException(INVALID_ARGUMENT, "job." + field + " must be omitted: it cannot apply to every run of a schedule").at("job." + field);
-    }
-  }
-
-  private static String text(EnqueueJobRequest job) {
-    try {
-      return Json.MAPPER.writeValueAsString(job);
-    } catch (JsonProcessingException impossible) {
-      throw new UncheckedIOException(impossible);
     }
   }
 

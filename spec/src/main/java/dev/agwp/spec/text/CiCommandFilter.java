@@ -24,6 +24,11 @@ public final class CiCommandFilter extends Writer {
     return new CiCommandFilter(Writer.nullWriter()).filter(text);
   }
 
+  /** Filters a line of JSON with an escape instead of a space, so that its strings keep their values. */
+  public static String applyToJson(String json) {
+    return json.replaceAll("(##[A-Za-z]*)\\[", "$1\\\\u005b");
+  }
+
   @Override
   public void write(char[] characters, int offset, int length) throws IOException {
     out.write(filter(CharBuffer.wrap(characters, offset, length)));

@@ -1,13 +1,12 @@
 package dev.agwp.sdk.worker;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.sdk.AgwpException;
 import dev.agwp.sdk.Outcome;
 import dev.agwp.sdk.WorkerListener;
 import dev.agwp.sdk.model.Job;
+import dev.agwp.spec.text.CiCommandFilter;
 import java.net.URI;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -16,9 +15,6 @@ import java.util.stream.Collectors;
 
 /** What the worker does, a line at a time, for a person or (with {@code --json}) for a program. */
 final class ProgressLines implements WorkerListener {
-  /** In ASCII: what is printed passes through the encoding of the locale, which may have no other characters. */
-  private static final JsonMapper JSON = JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
-
   private final LineBuffer out;
   private final boolean json;
   private volatile Outcome lastReported;
@@ -100,7 +96,7 @@ final class ProgressLines implements WorkerListener {
   }
 
   private static ObjectNode event(String name) {
-    return JSON.createObjectNode().put("time", now()).put("event", name);
+    return JsonNodeFactory.instance.objectNode().put("time", now()).put("event", name);
   }
 
   private static ObjectNode event(String name, Job job) {
@@ -120,15 +116,7 @@ final class ProgressLines implements WorkerListener {
     return Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();
   }
 
-  private static String inAscii(ObjectNode event) {
-    try {
-      return JSON.writeValueAsString(event).replaceAll("(##[A-Za-z]*)\\[", "$1\\\\u005b");
-    } catch (JsonProcessingException impossible) {
-      throw new IllegalStateException(impossible);
-    }
-  }
-
   private synchronized void say(ObjectNode event, String text) {
-    out.add(json ? inAscii(event) : now() + " " + text);
+    out.add(json ? CiCommandFilter.applyToJson(PayloadVariables.asciiJson(event)) : now() + " " + text);
   }
 }

@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import dev.agwp.spec.text.CiCommandFilter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.OffsetDateTime;
@@ -43,8 +44,7 @@ public final class Json {
   /** Returns a model, tree, map or list as one line of {@code --json} output. */
   public static String line(Object value) {
     try {
-      // The escape keeps the value, and keeps a CI runner from reading a string as a command; see CiCommandFilter.
-      return MAPPER.writeValueAsString(value).replaceAll("(##[A-Za-z]*)\\[", "$1\\\\u005b");
+      return CiCommandFilter.applyToJson(MAPPER.writeValueAsString(value));
     } catch (JsonProcessingException unwritable) {
       throw new UncheckedIOException(unwritable);
     }

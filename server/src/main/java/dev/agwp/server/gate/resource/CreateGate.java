@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.joining;
 
 import dev.agwp.server.caller.Caller;
+import dev.agwp.server.http.message.Json;
 import dev.agwp.server.http.message.JsonObject;
 import dev.agwp.server.message.CreateGateRequest;
 import dev.agwp.server.message.GateCheckDefinition;
@@ -26,7 +27,7 @@ final class CreateGate {
   static void run(Database database, RequestContext context, CreateGateRequest request) {
     List<GateCheckDefinition> checks = request.getChecks();
     validate(context.caller(), checks);
-    String json = JsonTrees.write(checks);
+    String json = Json.write(checks);
     String queues = checks.stream().map(GateCheckDefinition::getQueue).distinct().collect(joining(","));
     String reusedJobIds = checks.stream().map(GateCheckDefinition::getReusedJobId).filter(Objects::nonNull).collect(joining(","));
     database.checkRoom(context.deadline());

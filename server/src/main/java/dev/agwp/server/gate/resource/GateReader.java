@@ -14,6 +14,7 @@ import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.gate.resource.GateMapper.LabelledJob;
 import dev.agwp.server.gate.resource.GateMapper.Reuse;
 import dev.agwp.server.gate.resource.GateMapper.ReusedJob;
+import dev.agwp.server.http.message.Json;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.message.Gate;
@@ -95,7 +96,7 @@ final class GateReader {
       List<JobRow> rows = JobMapper.of(tx).findAll(seqs.subList(from, Math.min(seqs.size(), from + JOBS_PER_QUERY)).toArray(Long[]::new));
       for (JobRow row : rows.stream().sorted(Comparator.comparing(JobRow::seq)).toList()) {
         memory.requireRow(row.jobId(), row.bytes());
-        jobs.add(JsonTrees.parse(JsonTrees.write(row.toMessage())));
+        jobs.add(JsonTrees.parse(Json.write(row.toMessage())));
       }
     }
     return jobs;

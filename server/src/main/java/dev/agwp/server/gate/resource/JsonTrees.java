@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.agwp.server.http.message.Json;
 import java.io.UncheckedIOException;
 
 /** Turns messages into the trees that {@code agwp gate} would parse from a response, with numbers that keep their spelling. */
@@ -20,14 +19,6 @@ final class JsonTrees {
       .build();
 
   private JsonTrees() {}
-
-  static String write(Object message) {
-    try {
-      return Json.MAPPER.writeValueAsString(message);
-    } catch (JsonProcessingException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-  }
 
   static JsonNode parse(String json) {
     try {

@@ -29,6 +29,7 @@ import com.fasterxml.jackson.module.blackbird.BlackbirdModule;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Quoted;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CodingErrorAction;
@@ -48,6 +49,24 @@ public final class Json {
   public static final ObjectMapper MAPPER = mapper();
 
   private Json() {}
+
+  /** Returns a message as JSON text. */
+  public static String write(Object message) {
+    try {
+      return MAPPER.writeValueAsString(message);
+    } catch (JsonProcessingException unwritable) {
+      throw new UncheckedIOException(unwritable);
+    }
+  }
+
+  /** Parses a column that a server has written, so a failure means that the database is damaged. */
+  public static <T> T readStored(String column, Class<T> type) {
+    try {
+      return MAPPER.readValue(column, type);
+    } catch (JsonProcessingException damaged) {
+      throw new UncheckedIOException(damaged);
+    }
+  }
 
   /** @throws ApiException {@code invalid_argument} when the bytes are not UTF-8 */
   static JsonParser parser(byte[] body) throws IOException {

@@ -4,7 +4,6 @@ import static dev.agwp.server.problem.ErrorCode.ALREADY_EXISTS;
 import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
 import static dev.agwp.server.problem.ErrorCode.NOT_FOUND;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
 import dev.agwp.server.api.JobChangesApi;
@@ -24,7 +23,6 @@ import dev.agwp.server.storage.Transaction;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.Event.Field;
 import dev.agwp.spec.audit.EventKind;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -65,8 +63,8 @@ public final class JobChangeResource implements JobChangesApi {
   private JobChangeRow begin(Transaction tx, Caller caller, ChangeJobsRequest request) {
     long now = AuditMapper.of(tx).now();
     Long last = SearchMapper.of(tx).lastSeq();
-    JobChangeRow row = new JobChangeRow(ids.generate().toString(), JobChangeRow.RUNNING, text(request), caller.principal(), request.getRequestId(),
-        last == null ? 0 : last + 1, 0, 0, 0, now, null);
+    JobChangeRow row = new JobChangeRow(ids.generate().toString(), JobChangeRow.RUNNING, Json.write(request), caller.principal(),
+        request.getRequestId(), last == null ? 0 : last + 1, 0, 0, 0, now, null);
     if (JobChangeMapper.of(tx).add(row) == 0) {
       JobChangeRow before = JobChangeMapper.of(tx).findByRequest(caller.principal(), request.getRequestId());
       if (!before.request().equals(row.request())) {
@@ -79,14 +77,6 @@ public final class JobChangeResource implements JobChangesApi {
       tell(tx, caller, row);
     }
     return row;
-  }
-
-  private static String text(ChangeJobsRequest request) {
-    try {
-      return Json.MAPPER.writeValueAsString(request);
-    } catch (JsonProcessingException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
   }
 
   private static void tell(Transaction tx, Caller caller, JobChangeRow row) {

@@ -1,11 +1,9 @@
 package dev.agwp.server.job.bulk;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.agwp.server.http.message.Json;
 import dev.agwp.server.http.message.Timestamps;
 import dev.agwp.server.message.ChangeJobsRequest;
 import dev.agwp.server.message.JobChange;
-import java.io.UncheckedIOException;
 
 /**
  * A row of the job_change table.
@@ -20,11 +18,7 @@ public record JobChangeRow(
   private static final String DONE = "done";
 
   ChangeJobsRequest asked() {
-    try {
-      return Json.MAPPER.readValue(request, ChangeJobsRequest.class);
-    } catch (JsonProcessingException damaged) {
-      throw new UncheckedIOException(damaged);
-    }
+    return Json.readStored(request, ChangeJobsRequest.class);
   }
 
   /** Older replicas would ignore the filter {@code type} and change the jobs of every type, so they must not see such an operation as running. */

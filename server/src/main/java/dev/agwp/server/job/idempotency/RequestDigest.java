@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.agwp.attestation.Sha256;
 import dev.agwp.server.http.message.Json;
 import dev.agwp.server.message.EnqueueJobRequest;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 
@@ -21,11 +20,7 @@ final class RequestDigest {
   private RequestDigest() {}
 
   static String of(EnqueueJobRequest request) {
-    try {
-      return Sha256.of(normalize(Json.MAPPER.writeValueAsString(request)).getBytes(UTF_8));
-    } catch (JsonProcessingException unwritable) {
-      throw new UncheckedIOException(unwritable);
-    }
+    return Sha256.of(normalize(Json.write(request)).getBytes(UTF_8));
   }
 
   private static String normalize(String json) {

@@ -1,12 +1,10 @@
 package dev.agwp.server.job.store;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import dev.agwp.server.http.message.Json;
 import dev.agwp.server.message.EnqueueJobRequest;
 import dev.agwp.server.message.Job;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
 
@@ -49,11 +47,7 @@ public record JobOptions(Integer retryDelaySeconds, Integer retryDelayMaxSeconds
   }
 
   static JobOptions read(String column) {
-    try {
-      return column == null ? NONE : Json.MAPPER.readValue(column, JobOptions.class);
-    } catch (JsonProcessingException damaged) {
-      throw new UncheckedIOException(damaged);
-    }
+    return column == null ? NONE : Json.readStored(column, JobOptions.class);
   }
 
   Job toMessage() {
