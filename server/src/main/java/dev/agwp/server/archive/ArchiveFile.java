@@ -2,6 +2,7 @@ package dev.agwp.server.archive;
 
 import dev.agwp.server.background.FileWatchdog;
 import dev.agwp.server.http.message.Json;
+import dev.agwp.spec.StreamDigests;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.File;
@@ -18,8 +19,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.zip.GZIPOutputStream;
 
@@ -46,16 +45,8 @@ public final class ArchiveFile implements Closeable {
         watchdog.run(() -> out.write(buffered, offset, length));
       }
     });
-    digested = new DigestOutputStream(bytes, sha256());
+    digested = new DigestOutputStream(bytes, StreamDigests.newSha256());
     lines = new GZIPOutputStream(digested);
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException inNoJdk) {
-      throw new IllegalStateException(inNoJdk);
-    }
   }
 
   /** One more line. @param message as the contract writes it */

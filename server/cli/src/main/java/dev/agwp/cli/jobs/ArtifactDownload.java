@@ -6,15 +6,14 @@ import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.Queries.GetJobArtifactQuery;
 import dev.agwp.sdk.Queries.ListJobArtifactsQuery;
 import dev.agwp.sdk.model.Artifact;
+import dev.agwp.spec.StreamDigests;
 import dev.agwp.spec.text.DisplayText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 
 /** Reads artifacts from a server. */
@@ -32,7 +31,7 @@ public final class ArtifactDownload {
    * @throws CallFailed if the content does not have the artifact's digest; discard what was written
    */
   public static void copy(AgwpClient api, Artifact artifact, OutputStream out) throws IOException {
-    MessageDigest sha256 = sha256();
+    MessageDigest sha256 = StreamDigests.newSha256();
     long offset = 0;
     while (offset < artifact.getSize()) {
       byte[] data = api.getJobArtifact(artifact.getJobId(), new GetJobArtifactQuery().name(artifact.getName()).offset(offset)).getData();
@@ -51,20 +50,7 @@ public final class ArtifactDownload {
 
   /** Returns whether the path is a regular file with the artifact's content. */
   static boolean isCopy(Path file, Artifact artifact) throws IOException {
-    if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || Files.size(file) != artifact.getSize()) {
-      return false;
-    }
-    try (DigestInputStream content = new DigestInputStream(Files.newInputStream(file), sha256())) {
-      content.transferTo(OutputStream.nullOutputStream());
-      return Sha256.written(content.getMessageDigest().digest()).equals(artifact.getDigest());
-    }
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && Files.size(file) == artifact.getSize()
+        && StreamDigests.of(Files.newInputStream(file)).equals(artifact.getDigest());
   }
 }

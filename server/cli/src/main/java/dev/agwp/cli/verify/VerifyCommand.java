@@ -1,7 +1,6 @@
 package dev.agwp.cli.verify;
 
 import dev.agwp.attestation.MalformedAttestation;
-import dev.agwp.attestation.Sha256;
 import dev.agwp.checks.file.Check;
 import dev.agwp.checks.file.ChecksSource;
 import dev.agwp.checks.file.RequiredChecks;
@@ -11,18 +10,15 @@ import dev.agwp.checks.verify.HistoryAudit;
 import dev.agwp.checks.verify.ProofNotes;
 import dev.agwp.checks.verify.Verifier;
 import dev.agwp.sdk.worker.DurationOption;
+import dev.agwp.spec.StreamDigests;
 import dev.agwp.spec.text.DisplayText;
 import dev.agwp.spec.text.InvalidInputException;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -194,10 +190,9 @@ public final class VerifyCommand implements Callable<Integer> {
   }
 
   private static String digest(Path file) {
-    try (DigestInputStream content = new DigestInputStream(new FileInputStream(file.toFile()), MessageDigest.getInstance("SHA-256"))) {
-      content.transferTo(OutputStream.nullOutputStream());
-      return Sha256.written(content.getMessageDigest().digest());
-    } catch (IOException | NoSuchAlgorithmException unreadable) {
+    try {
+      return StreamDigests.of(new FileInputStream(file.toFile()));
+    } catch (IOException unreadable) {
       throw new InvalidInputException("Cannot read --artifact: " + unreadable.getMessage());
     }
   }

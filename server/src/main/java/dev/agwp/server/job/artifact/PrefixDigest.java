@@ -1,13 +1,13 @@
 package dev.agwp.server.job.artifact;
 
 import dev.agwp.attestation.Sha256;
+import dev.agwp.spec.StreamDigests;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
 
 /** The state of SHA-256 after the first bytes of a file. Immutable. */
 final class PrefixDigest {
-  static final PrefixDigest EMPTY = new PrefixDigest(0, newSha256());
+  static final PrefixDigest EMPTY = new PrefixDigest(0, StreamDigests.newSha256());
 
   private final long size;
   private final MessageDigest state;
@@ -41,14 +41,6 @@ final class PrefixDigest {
     try {
       return (MessageDigest) state.clone();
     } catch (CloneNotSupportedException impossible) {
-      throw new IllegalStateException(impossible);
-    }
-  }
-
-  private static MessageDigest newSha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException impossible) {
       throw new IllegalStateException(impossible);
     }
   }
