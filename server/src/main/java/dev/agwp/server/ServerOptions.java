@@ -39,19 +39,18 @@ public record ServerOptions(
   public static final int JOB_LOG_MIB_DEFAULT = 10;
   public static final long MIB = 1024 * 1024;
 
-  /** Creates options with the default pool size and artifact limits. */
-  public ServerOptions(String host, int port, String db, boolean requireFencing, AccessOptions access, Limits limits, CallLimits calls,
-      TlsFiles.Options tls, AuditOptions audit, Retention retention, Destinations webhooks, boolean compress, URI otlpEndpoint,
-      AllowedOrigins origins, long jobLogBytesMax) {
-    this(host, port, db, requireFencing, access, limits, calls, tls, audit, retention, webhooks, compress, otlpEndpoint, origins, jobLogBytesMax,
-        PoolSize.DEFAULT, ArtifactLimits.DEFAULT);
-  }
-
   /** Creates options with the default pool size and limits for job logs and artifacts. */
   public ServerOptions(String host, int port, String db, boolean requireFencing, AccessOptions access, Limits limits, CallLimits calls,
       TlsFiles.Options tls, AuditOptions audit, Retention retention, Destinations webhooks, boolean compress, URI otlpEndpoint,
       AllowedOrigins origins) {
     this(host, port, db, requireFencing, access, limits, calls, tls, audit, retention, webhooks, compress, otlpEndpoint, origins,
-        JOB_LOG_MIB_DEFAULT * MIB);
+        JOB_LOG_MIB_DEFAULT * MIB, PoolSize.DEFAULT, ArtifactLimits.DEFAULT);
+  }
+
+  /** Returns the options of a server that a command starts for itself, on a free port of the loopback address. */
+  public static ServerOptions forCommand(String db, boolean requireFencing, Retention retention) {
+    return new ServerOptions("127.0.0.1", 0, db, requireFencing, AccessOptions.DEFAULTS,
+        Limits.of(Limits.CONNECTIONS_MAX_DEFAULT, Limits.CONNECTIONS_MAX_DEFAULT), CallLimits.DEFAULT, null, AuditOptions.NONE, retention,
+        Destinations.NONE, false, null, AllowedOrigins.NONE);
   }
 }

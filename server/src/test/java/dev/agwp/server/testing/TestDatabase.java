@@ -228,7 +228,7 @@ public final class TestDatabase implements AutoCloseable {
   /** As {@link #serve}, with {@code --job-log-max-mib}. */
   public Api serveKeepingLogBytes(long bytesMax) {
     return start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS, ANY_NUMBER, CallLimits.DEFAULT, null, AuditOptions.NONE,
-        Retention.FOR_EVER, Destinations.NONE, false, null, AllowedOrigins.NONE, bytesMax));
+        Retention.FOR_EVER, Destinations.NONE, false, null, AllowedOrigins.NONE, bytesMax, PoolSize.DEFAULT, ArtifactLimits.DEFAULT));
   }
 
   /** As {@link #serve}, with {@code --artifacts-max-mib} and {@code --artifacts-max-files}. */

@@ -4,17 +4,11 @@ import dev.agwp.app.serve.ServeCommand;
 import dev.agwp.cli.client.OwnServer;
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.AgwpServer;
-import dev.agwp.server.AuditOptions;
 import dev.agwp.server.ServerOptions;
-import dev.agwp.server.access.AccessOptions;
 import dev.agwp.server.access.OneCaller;
-import dev.agwp.server.http.CallLimits;
-import dev.agwp.server.http.grizzly.AllowedOrigins;
-import dev.agwp.server.http.grizzly.Limits;
 import dev.agwp.server.retention.Retention;
 import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
-import dev.agwp.server.webhook.Destinations;
 import dev.agwp.spec.Contract;
 import java.io.IOException;
 import java.net.URI;
@@ -32,9 +26,7 @@ public final class CommandServer implements OwnServer {
     // It warns of each stop.
     ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger("org.glassfish.grizzly")).setLevel(ch.qos.logback.classic.Level.ERROR);
     checkSchema(url);
-    server = AgwpServer.start(new ServerOptions("127.0.0.1", 0, url, false, AccessOptions.DEFAULTS,
-        Limits.of(Limits.CONNECTIONS_MAX_DEFAULT, Limits.CONNECTIONS_MAX_DEFAULT), CallLimits.DEFAULT, null, AuditOptions.NONE, Retention.FOR_EVER,
-        Destinations.NONE, false, null, AllowedOrigins.NONE), contract, caller);
+    server = AgwpServer.start(ServerOptions.forCommand(url, false, Retention.FOR_EVER), contract, caller);
   }
 
   /** A server makes a database that is not there, and brings an older one up to date. */

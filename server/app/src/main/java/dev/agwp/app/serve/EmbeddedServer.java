@@ -5,20 +5,14 @@ import dev.agwp.attestation.VerificationKey;
 import dev.agwp.cli.gate.local.LocalServer;
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.AgwpServer;
-import dev.agwp.server.AuditOptions;
 import dev.agwp.server.ServerOptions;
-import dev.agwp.server.access.AccessOptions;
 import dev.agwp.server.access.Tokens;
 import dev.agwp.server.attestation.RegisteredKeys;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
-import dev.agwp.server.http.CallLimits;
-import dev.agwp.server.http.grizzly.AllowedOrigins;
-import dev.agwp.server.http.grizzly.Limits;
 import dev.agwp.server.retention.Retention;
 import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
-import dev.agwp.server.webhook.Destinations;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -50,9 +44,8 @@ public final class EmbeddedServer implements LocalServer {
       if (Stream.of(DATABASE, KEY, TOKEN).anyMatch(name -> !Files.exists(directory.resolve(name)))) {
         createCredentials(directory, url);
       }
-      server = Optional.of(AgwpServer.start(new ServerOptions("127.0.0.1", 0, url, true, AccessOptions.DEFAULTS,
-          Limits.of(Limits.CONNECTIONS_MAX_DEFAULT, Limits.CONNECTIONS_MAX_DEFAULT), CallLimits.DEFAULT, null, AuditOptions.NONE,
-          new Retention(KEEP_JOBS, KEEP_JOBS, KEEP_JOBS, null, null, null, null, null), Destinations.NONE, false, null, AllowedOrigins.NONE)));
+      Retention retention = new Retention(KEEP_JOBS, KEEP_JOBS, KEEP_JOBS, null, null, null, null, null);
+      server = Optional.of(AgwpServer.start(ServerOptions.forCommand(url, true, retention)));
       server.get().sealEvery(SEAL_INTERVAL_MS);
       return server.get().uri();
     } catch (CannotOpenDatabase | IOException | GeneralSecurityException failed) {

@@ -160,19 +160,11 @@ public final class JobChanges extends RepeatedWork {
         KeptKeyMapper.of(tx).keepBeforeCancel(job.jobId());
         yield JobEvents.cancelled(caller, jobs.cancel(job.jobId()));
       }
-      case RETRY -> mayBeRetried(tx, job) ? JobEvents.retried(caller, jobs.retry(job.jobId())) : null;
+      // Checked first, because a rejection after the update would roll back the whole batch on every try.
+      case RETRY -> writes.mayRetry(tx, job.jobId(), job.queue(), job.uniqueKey())
+          ? JobEvents.retried(caller, jobs.retry(job.jobId())) : null;
       case RELEASE -> JobEvents.takenBack(caller, jobs.takeBack(job.jobId()));
       case MOVE -> JobEvents.moved(caller, jobs.move(job.jobId(), asked.getPriority(), Timestamps.toMillis(asked.getRunAt())));
     });
-  }
-
-  /** Asked before, since a refusal after it would undo the others too, and again each time. */
-  private boolean mayBeRetried(Transaction tx, JobRow job) {
-    try {
-      writes.retried(tx, job.jobId());
-    } catch (ApiException refused) {
-      return false;
-    }
-    return job.uniqueKey() == null || JobMapper.of(tx).findLiveByUniqueKey(job.queue(), job.uniqueKey()) == null;
   }
 }

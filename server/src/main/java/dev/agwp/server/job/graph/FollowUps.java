@@ -2,11 +2,9 @@ package dev.agwp.server.job.graph;
 
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.job.graph.DependencyMapper.Dependent;
-import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.write.JobEvents;
 import dev.agwp.server.job.write.JobWrites;
-import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.spec.audit.Event;
 import java.util.ArrayDeque;
@@ -25,7 +23,9 @@ public final class FollowUps {
     Deque<String> requeued = new ArrayDeque<>(parent.linked() ? List.of(parent.jobId()) : List.of());
     while (!requeued.isEmpty()) {
       for (Dependent job : dependencies.lockDependents(new String[] {requeued.remove()})) {
-        if (parent.jobId().equals(job.parentId()) && job.blocked() && job.cancelledByDependency() && mayBeRetried(tx, writes, job)) {
+        // A child stays cancelled if a later job has its unique key or has succeeded it in its sequence.
+        if (parent.jobId().equals(job.parentId()) && job.blocked() && job.cancelledByDependency()
+            && writes.mayRetry(tx, job.jobId(), job.queue(), job.uniqueKey())) {
           String[] jobIds = {job.jobId()};
           dependencies.requeue(jobIds)
               .forEach(row -> events.add(JobEvents.requeued(caller, row.jobId(), row.queue(), row.attempts(), row.updatedAt())));
@@ -36,15 +36,5 @@ public final class FollowUps {
       }
     }
     return events;
-  }
-
-  /** A child stays cancelled if a later job has its unique key or has succeeded it in its sequence. */
-  private static boolean mayBeRetried(Transaction tx, JobWrites writes, Dependent job) {
-    try {
-      writes.retried(tx, job.jobId());
-    } catch (ApiException superseded) {
-      return false;
-    }
-    return job.uniqueKey() == null || JobMapper.of(tx).findLiveByUniqueKey(job.queue(), job.uniqueKey()) == null;
   }
 }

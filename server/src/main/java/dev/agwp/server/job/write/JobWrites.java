@@ -8,6 +8,7 @@ import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.NewJob;
 import dev.agwp.server.job.store.OfHolder;
 import dev.agwp.server.job.store.SettledJob;
+import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.AfterCommit;
 import dev.agwp.server.queue.LimitedQueues;
 import dev.agwp.server.queue.NewQueues;
@@ -117,6 +118,16 @@ public final class JobWrites {
   public void retried(Transaction tx, List<String> jobIds) {
     listener.retried(tx, jobIds);
     dependenciesChanged(tx);
+  }
+
+  /** As {@link #retried}, but returns false if the retry is rejected or a live job has the unique key. The key may be null. */
+  public boolean mayRetry(Transaction tx, String jobId, String queue, String uniqueKey) {
+    try {
+      retried(tx, jobId);
+    } catch (ApiException rejected) {
+      return false;
+    }
+    return uniqueKey == null || JobMapper.of(tx).findLiveByUniqueKey(queue, uniqueKey) == null;
   }
 
   /** As {@link JobListener#replaced}. */
