@@ -67,7 +67,7 @@ public final class WebhookResource implements WebhooksApi {
   @Override
   public Webhook updateWebhook(RequestContext context, String name, UpdateWebhookRequest request) {
     Caller caller = context.caller();
-    check(caller, request);
+    check(request);
     return database.inTransaction(context.deadline(), tx -> {
       WebhookMapper webhooks = WebhookMapper.of(tx);
       long start = EventWindow.start(tx, request.getAfter());
@@ -86,7 +86,7 @@ public final class WebhookResource implements WebhooksApi {
     });
   }
 
-  private void check(Caller caller, UpdateWebhookRequest request) {
+  private void check(UpdateWebhookRequest request) {
     if (request.getUrl() != null) {
       destinations.allowed(request.getUrl());
     }
