@@ -169,8 +169,8 @@ final class StepsTest {
   void children_need_the_enqueue_scope_and_no_scope_to_be_read(TestDatabase database) {
     Api api = database.serve();
     String foreign = api.post("/v1/jobs", "{\"queue\": \"parts\", \"unique_key\": \"u\"}").ok().get("job_id").asText();
-    Api worker = api.as(database.aToken("ci", Scope.WORK));
     String jobId = api.aQueuedJob();
+    Api worker = api.as(database.aToken("ci", Scope.WORK));
     worker.claim("w");
     StepCalls workOnly = new StepCalls(worker, jobId, 1);
     StepCalls oneQueue = new StepCalls(api.as(database.aToken("ci", new NamePatterns(List.of("q")), Scope.WORK, Scope.ENQUEUE)), jobId, 1);
