@@ -24,7 +24,7 @@ public final class Items<T> implements Iterable<T> {
     this.pages = pages;
   }
 
-  public static <P, T> Items<T> of(Transport transport, Call<P> first, Function<P, List<T>> items, String next, String parameter) {
+  static <P, T> Items<T> of(Transport transport, Call<P> first, Function<P, List<T>> items, String next, String parameter) {
     return new Items<>(() -> new Iterator<T>() {
       private @Nullable Call<P> call = first;
       private Iterator<T> ofPage = Collections.emptyIterator();

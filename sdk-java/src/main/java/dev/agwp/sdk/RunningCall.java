@@ -7,7 +7,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 
 /** A call on a thread, broken off when its future is ended from outside: {@code supplyAsync} would let a long poll go on and claim a job. */
-public final class RunningCall<T> extends FutureTask<T> {
+final class RunningCall<T> extends FutureTask<T> {
   static final Executor THREADS = Executors.newCachedThreadPool(Threads.named("agwp-call"));
 
   private final CompletableFuture<T> future = new CompletableFuture<>();
@@ -16,7 +16,7 @@ public final class RunningCall<T> extends FutureTask<T> {
     super(call);
   }
 
-  public static <T> CompletableFuture<T> start(Executor threads, Callable<T> call) {
+  static <T> CompletableFuture<T> start(Executor threads, Callable<T> call) {
     RunningCall<T> running = new RunningCall<>(call);
     running.future.whenComplete((answer, failure) -> running.cancel(true));
     threads.execute(running);

@@ -32,7 +32,7 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLHandshakeException;
 
 /** Carries calls: typed errors, and repeats where they are safe. */
-public final class Transport {
+final class Transport {
   private static final long FIRST_PAUSE_MS = 100;
   private static final long PAUSE_MS_MAX = 10_000;
   private static final int TOO_MANY_REQUESTS = 429;
@@ -152,7 +152,7 @@ public final class Transport {
     return new Transport(this, requestTimeout, triesMax, retryPolicy, most, generatesRequestIds, ignoredFieldsWarning);
   }
 
-  public <T> T carry(Call<T> call) {
+  <T> T carry(Call<T> call) {
     if (generatesRequestIds && call.enqueues()) {
       // A copy, because a caller who reuses a request means another job.
       Map<String, Object> request = Enqueueing.throughJson(call.requestBody());
