@@ -249,7 +249,7 @@ final class MainTest {
     assertThat(here("serve", "--allow-origin", "https://a.example,*").err()).contains("--allow-origin", "such as https://app.example", "got '*'");
     Ran noFile = here("serve", "--db", database(), "--tls-cert", "cert.pem", "--tls-key", "key.pem");
     assertThat(noFile.status()).isEqualTo(1);
-    assertThat(noFile.output()).contains("Could not start: there is no file cert.pem").doesNotContain("\tat ");
+    assertThat(noFile.output()).contains("Could not start: cert.pem: does not exist").doesNotContain("\tat ");
     Ran noDatabase = here("serve", "--db", "jdbc:oracle:thin:secret");
     assertThat(noDatabase.status()).isEqualTo(1);
     assertThat(noDatabase.output()).contains("jdbc:sqlite:FILE").doesNotContain("secret").doesNotContain("\tat ");

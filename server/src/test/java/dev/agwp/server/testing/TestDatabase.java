@@ -42,7 +42,7 @@ public final class TestDatabase implements AutoCloseable {
   private static final String SQLITE_URL = "jdbc:sqlite:";
 
   static {
-    // Test classes run in parallel, and Awaitility would fail whichever test is waiting when a thread of any other test throws.
+    // Awaitility would fail whichever test is waiting when any thread throws, as Grizzly's shutdown thread can in a test that runs in parallel.
     Awaitility.doNotCatchUncaughtExceptionsByDefault();
   }
 
