@@ -100,11 +100,11 @@ final class LinuxArchiveTest {
 
   @Test
   void checks_do_not_see_the_bundled_runtime() throws IOException {
-    commit("echo 'checks: {test: {run: env > \"$HOME/environment\" && ! command -v java}}' > checks.yaml");
+    commit("echo 'checks: {test: {run: env > \"$HOME/.git/environment\" && ! command -v java}}' > checks.yaml");
 
     shell("JAVA_HOME=/own/java agwp gate --local").orThrow();
 
-    assertThat(Files.readAllLines(directory.resolve("environment"))).contains("JAVA_HOME=/own/java", "PATH=" + path)
+    assertThat(Files.readAllLines(directory.resolve(".git/environment"))).contains("JAVA_HOME=/own/java", "PATH=" + path)
         .noneMatch(variable -> variable.contains(home.resolve("runtime").toString()));
   }
 
