@@ -412,6 +412,13 @@ paths:
             maxLength: 256
             pattern: '^[A-Za-z0-9._:-]+$'
           example: mail.welcome
+        - name: halts_sequence
+          in: query
+          description: If true, only dead or failed jobs that halt their sequence. If false, only other jobs.
+          x-since: 2.0.0
+          schema:
+            type: boolean
+          example: true
       responses:
         '200':
           description: A page of jobs.
@@ -946,7 +953,7 @@ paths:
       summary: Retry a dead or cancelled job
       description: |
         Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one.
-        `attempts` is not reset.
+        `attempts` is not reset. A job that halts its sequence keeps its place in it.
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing.
         permission_denied: The credential lacks the `operate` scope.
@@ -988,7 +995,7 @@ paths:
         change.
 
         Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again
-        behind the copy. Jobs that a user cancelled stay cancelled.
+        behind the copy. Jobs that a user cancelled stay cancelled. If the original halts its sequence, the copy takes its place in it.
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing.
         permission_denied: The credential lacks the `operate` scope, or access to the queue of a job that would be queued again.
@@ -1013,6 +1020,41 @@ paths:
             application/x-protobuf:
               schema:
                 $ref: '#/components/schemas/Job'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        default:
+          $ref: '#/components/responses/Problem'
+
+  /v1/jobs/{job_id}/skip:
+    post:
+      operationId: skipJob
+      tags: [Jobs]
+      x-scopes: [operate]
+      x-since: 2.0.0
+      x-repeat: {never: true}
+      summary: Let a sequence continue after a failed job
+      description: |
+        Ends the halt that a dead or failed job has caused, so that the later jobs of its `sequence_key` run without it. The job itself does
+        not change, and retention may delete it afterwards.
+      x-error-codes:
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `operate` scope.
+        invalid_argument: The `job_id` in the path is malformed.
+        not_found: No job has this ID.
+        failed_precondition: The job does not halt a sequence.
+      parameters:
+        - $ref: '#/components/parameters/JobId'
+      responses:
+        '200':
+          $ref: '#/components/responses/Job'
         '400':
           $ref: '#/components/responses/BadRequest'
         '401':
@@ -2534,6 +2576,13 @@ paths:
             maxLength: 256
             pattern: '^[A-Za-z0-9._:-]+$'
           example: mail.welcome
+        - name: halts_sequence
+          in: query
+          description: If true, only dead or failed jobs that halt their sequence. If false, only other jobs.
+          x-since: 2.0.0
+          schema:
+            type: boolean
+          example: true
       responses:
         '200':
           description: A page of counts.
@@ -4315,12 +4364,12 @@ components:
           description: |
             Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is
             `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's
-            `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `children`
-            that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by
-            getJob, and absent if the job is claimable. Later releases may add values.
-          x-extensible-enum: [run_at, paused, concurrency_limit, concurrency_key, rate_limit, after, sequence, children, rate_limit_per_key]
+            `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `halted` that
+            an earlier job halts it, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached
+            that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
+          x-extensible-enum: [run_at, paused, concurrency_limit, concurrency_key, rate_limit, after, sequence, children, rate_limit_per_key, halted]
           x-protobuf-enum-name: JobWait
-          x-protobuf-enum: {run_at: 1, paused: 2, concurrency_limit: 3, concurrency_key: 4, rate_limit: 5, after: 6, sequence: 7, children: 8, rate_limit_per_key: 9}
+          x-protobuf-enum: {run_at: 1, paused: 2, concurrency_limit: 3, concurrency_key: 4, rate_limit: 5, after: 6, sequence: 7, children: 8, rate_limit_per_key: 9, halted: 10}
           x-protobuf-index: 27
           x-since: 1.7.0
         traceparent:
@@ -4490,6 +4539,18 @@ components:
           description: The kind of work, by which a worker selects the handler. Absent if the producer did not set it.
           x-protobuf-index: 52
           x-since: 1.10.0
+        halt_on_failure:
+          type: boolean
+          description: Whether the job halts its sequence if it dies or fails. Present only in the `sequence_mode` `wait`.
+          x-protobuf-index: 53
+          x-since: 2.0.0
+        halts_sequence:
+          type: boolean
+          description: |
+            True while this dead or failed job halts its sequence, and absent otherwise. Returned only by getJob. End the halt with retryJob,
+            rerunJob or skipJob.
+          x-protobuf-index: 54
+          x-since: 2.0.0
       example:
         job_id: 019aeb3c-5a40-7c3e-9f0b-2f6b8f1d3c55
         queue: validate
@@ -4582,6 +4643,7 @@ components:
           maximum: 1000000
           description: |
             How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
+            In the `sequence_mode` `wait`, the default is 14, which retries for at least an hour.
           x-server-default: 5
           x-protobuf-data-type: uint32
           x-protobuf-index: 5
@@ -4749,8 +4811,8 @@ components:
             - $ref: '#/components/schemas/SequenceMode'
           x-server-default: wait
           description: |
-            What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries,
-            whether they pass or not. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are
+            What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries;
+            see `halt_on_failure`. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are
             cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
           x-protobuf-index: 22
           x-since: 1.10.0
@@ -4806,6 +4868,14 @@ components:
             kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
           x-protobuf-index: 27
           x-since: 1.10.0
+        halt_on_failure:
+          type: boolean
+          description: |
+            Whether the later jobs of the `sequence_key` wait for an operator if this job dies or completes with the outcome `failed`. The halt
+            ends with retryJob, rerunJob or skipJob, or with a later job in the `sequence_mode` `replace` or `cancel`. Requires a `sequence_key`
+            and the mode `wait`. Defaults to true, except in the job of a schedule.
+          x-protobuf-index: 28
+          x-since: 2.0.0
       example:
         queue: validate
         payload: {path: spec/openapi.yaml}
@@ -7237,6 +7307,13 @@ components:
             no others.
           x-protobuf-index: 29
           x-since: 1.10.0
+        halted_sequences:
+          type: integer
+          format: int64
+          x-protobuf-data-type: uint32
+          description: How many sequences of the queue a dead or failed job halts. Absent if there are none. listJobs finds them by `halts_sequence`.
+          x-protobuf-index: 30
+          x-since: 2.0.0
       example:
         queue: validate
         paused: false
@@ -8547,8 +8624,8 @@ components:
             granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried),
             `integration_refused`, `database_restored`, `jobs_removed`, `records_removed` (attestations, leases,
             integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs),
-            `job_moved`, `webhook_updated`, `webhook_removed` and `job_step_saved`. Later releases may add values. If the server
-            does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
+            `job_moved`, `webhook_updated`, `webhook_removed`, `job_step_saved` and `job_skipped`. Later releases may add values. If the
+            server does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
           x-protobuf-index: 2
           x-since: 1.4.0
         at:

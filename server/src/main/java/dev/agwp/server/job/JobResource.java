@@ -56,7 +56,7 @@ public final class JobResource implements JobsApi {
   public ListJobsResponse listJobs(RequestContext context, String queue, String state, Integer pageSize, String pageToken, String labels,
       String worker, String outcome, String errorReason, String text, OffsetDateTime createdAfter, OffsetDateTime createdBefore, String name,
       String uniqueKey, String concurrencyKey, String sequenceKey, String idSuffix, String parentId, String nameContains, String rerunOf,
-      Boolean isRerun, String type) {
+      Boolean isRerun, String type, Boolean haltsSequence) {
     JobSearch search = SearchJobs.asked(queue, state, labels, worker, outcome, errorReason, text, createdAfter, createdBefore,
         new JobSearch.Identifiers(name, uniqueKey, concurrencyKey, sequenceKey, idSuffix, parentId, nameContains, rerunOf, isRerun, type));
     return operations.search().page(context, search, pageSize, pageToken);
@@ -66,7 +66,7 @@ public final class JobResource implements JobsApi {
   public CountJobsResponse countJobs(RequestContext context, String groupBy, String queue, String state, String pageToken, String labels,
       String worker, String outcome, String errorReason, String text, OffsetDateTime createdAfter, OffsetDateTime createdBefore, String name,
       String uniqueKey, String concurrencyKey, String sequenceKey, String idSuffix, String parentId, String nameContains, String rerunOf,
-      Boolean isRerun, String type) {
+      Boolean isRerun, String type, Boolean haltsSequence) {
     JobSearch search = SearchJobs.asked(queue, state, labels, worker, outcome, errorReason, text, createdAfter, createdBefore,
         new JobSearch.Identifiers(name, uniqueKey, concurrencyKey, sequenceKey, idSuffix, parentId, nameContains, rerunOf, isRerun, type));
     return operations.search().count(context, search, groupBy, pageToken);
@@ -134,6 +134,11 @@ public final class JobResource implements JobsApi {
   @Override
   public Job retryJob(RequestContext context, String jobId) {
     return operations.retry().run(context, jobId);
+  }
+
+  @Override
+  public Job skipJob(RequestContext context, String jobId) {
+    return operations.read().one(context, jobId);
   }
 
   @Override

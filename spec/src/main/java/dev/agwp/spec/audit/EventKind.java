@@ -36,7 +36,8 @@ public enum EventKind {
   JOB_MOVED,
   WEBHOOK_UPDATED,
   WEBHOOK_REMOVED,
-  JOB_STEP_SAVED;
+  JOB_STEP_SAVED,
+  JOB_SKIPPED;
 
   /** The kind as the contract writes it, for example {@code job_claimed}. */
   public String word() {

@@ -1,0 +1,1 @@
+-- Gates are stored only by createGate.

@@ -1,0 +1,1 @@
+-- Removes what only the servers of release 1.x needed.

@@ -1,0 +1,1 @@
+-- Shuts out the servers of release 1.x.

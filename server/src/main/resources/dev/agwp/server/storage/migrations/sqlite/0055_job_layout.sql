@@ -1,0 +1,1 @@
+-- Narrow job rows, without triggers.
