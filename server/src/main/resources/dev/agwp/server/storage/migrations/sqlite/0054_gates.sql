@@ -1,1 +1,2 @@
 -- Gates are stored only by createGate.
+drop trigger gate_labelled;
