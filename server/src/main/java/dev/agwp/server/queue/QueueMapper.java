@@ -17,9 +17,6 @@ public interface QueueMapper {
 
   int change(@Param("name") String name, @Param("to") UpdateQueueRequest settings, @Param("attestation") String attestation);
 
-  /** Like {@link #change}, for the settings in the table queue_option. */
-  void changeOptions(@Param("name") String name, @Param("to") UpdateQueueRequest settings);
-
   /** Which of all queues are limited. */
   List<String> limited();
 

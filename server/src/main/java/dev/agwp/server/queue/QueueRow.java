@@ -19,18 +19,18 @@ import java.sql.SQLException;
  * @param retryJitterPercent null for 50
  * @param timeoutSeconds of jobs that do not set their own; null for none
  * @param keyRateLimit null if unlimited
- * @param keyRatePeriodSeconds null unless the queue is fair
  */
 public record QueueRow(
     String name, boolean paused, boolean requireFencing, String attestation, Integer retainSucceeded, Integer retainDead,
     Integer retainCancelled, Integer retainAttestations, Integer concurrencyLimit, Integer concurrencyLimitPerKey, Integer rateLimit,
     Integer rateLimitPeriodSeconds, Integer retryDelay, Integer retryDelayMax, String nonRetryableReasons, Long maxAttempts,
-    String deadLetterQueue, Integer retryJitterPercent, Integer timeoutSeconds, boolean keepKeyAfterCancel, Integer keyRateLimit,
-    Integer keyRatePeriodSeconds) {
+    String deadLetterQueue, Integer retryJitterPercent, Integer timeoutSeconds, boolean keepKeyAfterCancel, boolean fair,
+    Integer keyRateLimit, Integer keyRatePeriodSeconds) {
   /** @param row the {@code columns} of QueueMapper.xml, which are in the order of this record */
   public QueueRow(Columns row) throws SQLException {
     this(row.text(), row.bool(), row.bool(), row.text(), row.int32(), row.int32(), row.int32(), row.int32(), row.int32(), row.int32(), row.int32(),
-        row.int32(), row.int32(), row.int32(), row.text(), row.int64(), row.text(), row.int32(), row.int32(), row.bool(), row.int32(), row.int32());
+        row.int32(), row.int32(), row.int32(), row.text(), row.int64(), row.text(), row.int32(), row.int32(), row.bool(), row.bool(), row.int32(),
+        row.int32());
   }
 
   Queue toMessage(QueueDemand demand) {
@@ -55,7 +55,7 @@ public record QueueRow(
         .deadLetterQueue(deadLetterQueue)
         .timeoutSeconds(timeoutSeconds)
         .keepKeyAfterCancel(keepKeyAfterCancel)
-        .fair(keyRatePeriodSeconds == null ? null : Boolean.TRUE)
+        .fair(fair ? Boolean.TRUE : null)
         .rateLimitPerKey(keyRateLimit)
         .rateLimitPerKeyPeriodSeconds(keyRateLimit == null ? null : keyRatePeriodSeconds);
   }

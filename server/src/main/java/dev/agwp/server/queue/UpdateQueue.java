@@ -68,9 +68,6 @@ public final class UpdateQueue {
       if (QueueMapper.of(tx).change(name, request, attestation) == 0) {
         throw ReadQueues.unknown(name);
       }
-      if (isAnySaid(request.getTimeoutSeconds(), request.getKeepKeyAfterCancel())) {
-        QueueMapper.of(tx).changeOptions(name, request);
-      }
       if (FairSettings.areIn(request)) {
         FairSettings.change(tx, name, request);
       }

@@ -7,10 +7,7 @@
     name, paused, require_fencing, attestation, retain_succeeded, retain_dead, retain_cancelled, retain_attestations,
     concurrency_limit, concurrency_limit_per_key, rate_limit, rate_limit_period_seconds,
     retry_delay, retry_delay_max, non_retryable_reasons, max_attempts, dead_letter_queue, retry_jitter_percent,
-    (select timeout_seconds from queue_option where queue = name) as timeout_seconds,
-    coalesce((select keep_key_after_cancel from queue_option where queue = name), true) as keep_key_after_cancel,
-    (select key_rate_limit from queue_fairness where queue = name) as key_rate_limit,
-    (select key_rate_period_seconds from queue_fairness where queue = name) as key_rate_period_seconds
+    timeout_seconds, keep_key_after_cancel, fair, key_rate_limit, key_rate_period_seconds
   </sql>
 
   <!-- A queue exists from its first job, or from when it is said what its jobs must carry. A conflict would wait for who changes the row. -->
@@ -41,17 +38,11 @@
            non_retryable_reasons = nullif(coalesce(#{to.nonRetryableReasons,jdbcType=VARCHAR}, non_retryable_reasons), ''),
            max_attempts = nullif(coalesce(#{to.maxAttempts,jdbcType=BIGINT}, max_attempts), 0),
            dead_letter_queue = nullif(coalesce(#{to.deadLetterQueue,jdbcType=VARCHAR}, dead_letter_queue), ''),
-           retry_jitter_percent = nullif(coalesce(#{to.retryJitterPercent,jdbcType=INTEGER}, retry_jitter_percent), 50)
+           retry_jitter_percent = nullif(coalesce(#{to.retryJitterPercent,jdbcType=INTEGER}, retry_jitter_percent), 50),
+           timeout_seconds = nullif(coalesce(#{to.timeoutSeconds,jdbcType=INTEGER}, timeout_seconds), 0),
+           keep_key_after_cancel = coalesce(#{to.keepKeyAfterCancel,jdbcType=BOOLEAN}, keep_key_after_cancel)
      where name = #{name}
   </update>
-
-  <insert id="changeOptions">
-    insert into queue_option (queue, timeout_seconds, keep_key_after_cancel)
-    values (#{name}, nullif(#{to.timeoutSeconds,jdbcType=INTEGER}, 0), coalesce(#{to.keepKeyAfterCancel,jdbcType=BOOLEAN}, true))
-        on conflict (queue) do update
-       set timeout_seconds = nullif(coalesce(#{to.timeoutSeconds,jdbcType=INTEGER}, queue_option.timeout_seconds), 0),
-           keep_key_after_cancel = coalesce(#{to.keepKeyAfterCancel,jdbcType=BOOLEAN}, queue_option.keep_key_after_cancel)
-  </insert>
 
   <select id="limited" resultType="string">
     select name from queue where limited

@@ -317,7 +317,7 @@ public final class TestDatabase implements AutoCloseable {
     List<String> all = new ArrayList<>(rows("select * from job order by seq"));
     all.addAll(rows("select job_id, attempts, media_type, digest from attestation order by job_id"));
     for (String table : List.of("queue order by name", "schedule order by name", "job_change order by job_change_id",
-        "job_dependency order by job_id, after_id", "kept_key order by queue, job_id, attempts", "queue_option order by queue",
+        "job_dependency order by job_id, after_id", "kept_key order by queue, job_id, attempts",
         "attestation_fault order by queue, principal, worker, kind",
         "lease_repo order by repo", "lease order by repo, fencing_token", "lease_path order by repo, path, fencing_token",
         "lease_ticket_path order by ticket, path", "integration order by repo, sequence",
@@ -332,7 +332,6 @@ public final class TestDatabase implements AutoCloseable {
     all.addAll(rows("select * from job_attempt_error order by seq, attempt"));
     all.addAll(rows("select * from job_step order by seq, number"));
     all.addAll(rows("select * from job_child order by seq, step_number, place"));
-    all.addAll(rows("select queue, key_rate_limit, key_rate_period_seconds from queue_fairness order by queue"));
     all.addAll(rows("select name, url, secret, queue, kinds, paused from webhook order by name"));
     // Without the end of its life, which the server of who waits moves on all the time.
     all.addAll(rows("select seq, repo, holder from lease_ticket order by seq"));

@@ -26,7 +26,7 @@ public interface FairMapper {
     }
   }
 
-  /** The position in the cycle of keys; see the table queue_fairness. */
+  /** The position in the cycle of keys. The current round serves the keys whose next job has a seq of at most {@code roundSeq}. */
   record Cursor(String lastKey, long roundSeq) {}
 
   /** New claims of one key. */

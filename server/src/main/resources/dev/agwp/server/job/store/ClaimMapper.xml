@@ -299,12 +299,11 @@
                    where kept.queue = name and kept.concurrency_key = job.concurrency_key and expires_at &gt; (select now_ms from clock))
                   then 'concurrency_key'
                 when rate_limit &lt;= <include refid="claimed_of_late"/> then 'rate_limit'
-                when (select key_rate_limit &lt;= (select sum(jobs)
-                                                  from key_claims
-                                                 where key_claims.queue = name and key_claims.concurrency_key = job.concurrency_key
-                                                   and key_claims.claimed_at &gt; (select now_ms from clock) - key_rate_period_seconds * 1000)
-                        from queue_fairness
-                       where queue_fairness.queue = name) then 'rate_limit_per_key'
+                when key_rate_limit &lt;= (select sum(jobs)
+                                             from key_claims
+                                            where key_claims.queue = name and key_claims.concurrency_key = job.concurrency_key
+                                              and key_claims.claimed_at &gt; (select now_ms from clock) - key_rate_period_seconds * 1000)
+                  then 'rate_limit_per_key'
            end
       from job join queue on name = queue
      where job_id = #{jobId}
@@ -329,7 +328,7 @@
       from queue
      where name <include refid="dialect.is_among_names"/>
        and limited
-       and (select 1 from queue_fairness where queue = name) is null
+       and not fair
        and coalesce(rate_limit &gt; <include refid="claimed_of_late"/>, true)
   </select>
 

@@ -92,8 +92,8 @@
            coalesce(cast(value->>'max_attempts' as bigint), (select max_attempts from queue where name = value->>'queue'), 5), now_ms, now_ms,
            value->>'unique_key', value->>'subject_digest', value->>'concurrency_key', value->>'traceparent', value->>'labels', value->>'payload',
            coalesce((select <include refid="options_with_default_timeout"/>
-                       from queue_option
-                      where queue = value->>'queue' and timeout_seconds is not null), value->'options'),
+                       from queue
+                      where name = value->>'queue' and timeout_seconds is not null), value->'options'),
            nullif(waits, false), nullif(waits, false)
       from start
      where true

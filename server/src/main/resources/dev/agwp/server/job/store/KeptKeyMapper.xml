@@ -15,7 +15,7 @@
     select queue, job_id, attempts, concurrency_key, claimed_by, lease_expires_at
       from live
      where state = 'claimed'
-       and coalesce((select keep_key_after_cancel from queue_option where queue_option.queue = live.queue), true)
+       and coalesce((select keep_key_after_cancel from queue where name = live.queue), true)
   </insert>
 
   <delete id="deleteExpired">

@@ -25,19 +25,19 @@
     create index if not exists <include refid="index"/>
   </update>
 
-  <insert id="enable">
-    insert into queue_fairness (queue, key_rate_period_seconds) values (#{queue}, 1) on conflict (queue) do nothing
-  </insert>
+  <update id="enable">
+    update queue set fair = true where name = #{queue}
+  </update>
 
-  <delete id="disable">
-    delete from queue_fairness where queue = #{queue}
-  </delete>
+  <update id="disable">
+    update queue set fair = false, key_rate_period_seconds = 1 where name = #{queue}
+  </update>
 
   <update id="changeRate">
-    update queue_fairness
+    update queue
        set key_rate_limit = nullif(coalesce(#{limit,jdbcType=INTEGER}, key_rate_limit), 0),
            key_rate_period_seconds = coalesce(#{periodSeconds,jdbcType=INTEGER}, key_rate_period_seconds)
-     where queue = #{queue}
+     where name = #{queue} and fair
   </update>
 
   <select id="find" resultType="dev.agwp.server.queue.fair.FairQueue">
@@ -48,9 +48,9 @@
                 then concurrency_limit - (select count(*) from job where job.queue = name and state = 'claimed') end as claims_left,
            cast(rate_limit - <include refid="dev.agwp.server.job.store.ClaimMapper.claimed_of_late"/> as bigint) as rate_left,
            coalesce(concurrency_limit_per_key, 1) as key_limit, key_rate_limit, key_rate_period_seconds
-      from queue_fairness cross join queue
-     where queue_fairness.queue <include refid="dialect.is_among_names"/>
-       and name = queue_fairness.queue
+      from queue left join fair_cursor on fair_cursor.queue = name
+     where name <include refid="dialect.is_among_names"/>
+       and fair
   </select>
 
   <select id="keysInUse" resultType="dev.agwp.server.queue.fair.FairMapper$KeyInUse">
@@ -137,9 +137,11 @@
      order by priority desc, run_at, seq
   </select>
 
-  <update id="moveCursor">
-    update queue_fairness set last_key = #{cursor.lastKey}, round_seq = #{cursor.roundSeq} where queue = #{queue}
-  </update>
+  <insert id="moveCursor">
+    insert into fair_cursor (queue, last_key, round_seq)
+    values (#{queue}, #{cursor.lastKey}, #{cursor.roundSeq})
+        on conflict (queue) do update set last_key = excluded.last_key, round_seq = excluded.round_seq
+  </insert>
 
   <insert id="addClaims">
     insert into key_claims (queue, concurrency_key, claimed_at, jobs)
@@ -165,8 +167,8 @@
   <select id="keyWindowOpensInMs" resultType="long">
     with rate as materialized (
       select <include refid="dialect.now_ms"/> - key_rate_period_seconds * 1000 as window_start
-        from queue_fairness
-       where queue = #{queue} and key_rate_limit is not null
+        from queue
+       where name = #{queue} and key_rate_limit is not null
     )
     select (select min(claimed_at) from key_claims where queue = #{queue} and claimed_at &gt; window_start - #{agoMs}) - window_start
       from rate
