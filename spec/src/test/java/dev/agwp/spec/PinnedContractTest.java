@@ -24,12 +24,12 @@ final class PinnedContractTest {
         "attestation_key_id", "concurrency_key", "waiting_for", "traceparent", "claimed_at", "labels",
         "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons", "dead_letter_of", "name", "after", "on_dependency_failure",
         "retry_jitter_percent", "timeout_seconds", "rerun_of", "attempts_used", "subject", "request_id", "sequence_key", "sequence_mode",
-        "sequence_version", "max_delay_seconds", "superseded_by", "start_by", "delay_seconds", "parent_id", "type");
+        "sequence_version", "max_delay_seconds", "superseded_by", "start_by", "delay_seconds", "parent_id", "type", "halt_on_failure", "halts_sequence");
     assertThat(numbers("EnqueueJobRequest"))
         .containsExactly("queue", "payload", "priority", "run_at", "max_attempts", "unique_key", "subject_digest", "concurrency_key",
             "traceparent", "labels", "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons", "name", "after",
             "on_dependency_failure", "retry_jitter_percent", "timeout_seconds", "subject", "request_id", "sequence_key", "sequence_mode",
-            "sequence_version", "max_delay_seconds", "start_by", "delay_seconds", "type");
+            "sequence_version", "max_delay_seconds", "start_by", "delay_seconds", "type", "halt_on_failure");
     assertThat(numbers("ClaimJobRequest"))
         .containsExactly("queues", "worker", "lease_seconds", "wait_seconds", "max_jobs", "request_id");
     assertThat(numbers("ClaimJobResponse")).containsExactly("jobs", "fencing_enforced");
@@ -45,7 +45,7 @@ final class PinnedContractTest {
         "retain_attestations_seconds", "concurrency_limit", "concurrency_limit_per_key", "rate_limit", "rate_limit_period_seconds",
         "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons",
         "max_attempts", "dead_letter_queue", "retry_jitter_percent", "timeout_seconds", "keep_key_after_cancel",
-        "fair", "rate_limit_per_key", "rate_limit_per_key_period_seconds", "demand", "oldest_ready_age_seconds");
+        "fair", "rate_limit_per_key", "rate_limit_per_key_period_seconds", "demand", "oldest_ready_age_seconds", "halted_sequences");
     assertThat(numbers("AttestationFaults")).containsExactly("principal", "worker", "kind", "completions", "last_at");
     assertThat(contract.schema("AttestationFaults").at("/properties/kind/x-protobuf-enum").toString())
         .isEqualTo("{\"malformed\":1,\"over_limit\":2,\"not_a_statement\":3,\"old_statement\":4,\"other_job\":5,\"other_principal\":6,"
@@ -232,7 +232,7 @@ final class PinnedContractTest {
             "removeWebhook post /v1/webhooks/{webhook}/remove", "watchEvents get /v1/events", "acquireLease post /v1/leases",
             "renewLease post /v1/leases/{lease_id}/renew", "releaseLease post /v1/leases/{lease_id}/release", "listLeases get /v1/leases",
             "integrate post /v1/integrations", "getIntegration get /v1/integrations/{integration_id}",
-            "listIntegrations get /v1/integrations");
+            "listIntegrations get /v1/integrations", "skipJob post /v1/jobs/{job_id}/skip");
   }
 
   @Test

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 final class CheckEntry {
   static final JsonPointer DEFAULTS = JsonPointer.compile("/defaults");
   /** Fields of a job that identify it within a run. */
-  static final Set<String> SET_BY_GATE =
-      Set.of("name", "subject", "unique_key", "request_id", "sequence_key", "sequence_mode", "sequence_version", "max_delay_seconds");
+  static final Set<String> SET_BY_GATE = Set.of("name", "subject", "unique_key", "request_id", "sequence_key", "sequence_mode", "sequence_version",
+      "max_delay_seconds", "halt_on_failure");
   /** Keys that describe what one check does. */
   static final Set<String> NOT_IN_DEFAULTS = Set.of("run", "payload", "after", "matrix");
   /** The gate adds four labels, and a job can have 16. An optional check gets a fifth. */
