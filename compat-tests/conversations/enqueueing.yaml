@@ -14,6 +14,20 @@
     - {is: superseded, operation: getJob, in_path: {job_id: "${first}"}}
     - {is: outdated, operation: enqueueJob, body: {queue: "${name}", sequence_key: k, sequence_mode: cancel, sequence_version: 1}}
     - {is: retry rejected, operation: retryJob, in_path: {job_id: "${second}"}}
+- conversation: enqueue.halted-sequence
+  calls:
+    - {is: continuing, operation: enqueueJob, keep: {continuing: /job_id}, body: {queue: "${name}", sequence_key: k, halt_on_failure: false}}
+    - {is: halting, operation: enqueueJob, keep: {halting: /job_id}, body: {queue: "${name}", sequence_key: k}}
+    - {is: last, operation: enqueueJob, keep: {last: /job_id}, body: {queue: "${name}", sequence_key: k}}
+    - {is: first claimed, operation: claimJob, body: {queues: ["${name}"], worker: w, lease_seconds: 3600}}
+    - {is: first dead, operation: failJob, in_path: {job_id: "${continuing}"}, body: {worker: w, fencing_token: 1, terminal: true}}
+    - {is: skip rejected, operation: skipJob, in_path: {job_id: "${continuing}"}}
+    - {is: second claimed, operation: claimJob, body: {queues: ["${name}"], worker: w, lease_seconds: 3600}}
+    - {is: second dead, operation: failJob, in_path: {job_id: "${halting}"}, body: {worker: w, fencing_token: 1, terminal: true}}
+    - {is: halted, operation: getJob, in_path: {job_id: "${last}"}}
+    - {is: found, operation: listJobs, query: "queue=${name}&halts_sequence=true"}
+    - {is: skipped, operation: skipJob, in_path: {job_id: "${halting}"}}
+    - {is: last claimed, operation: claimJob, body: {queues: ["${name}"], worker: w, lease_seconds: 3600}}
 - conversation: enqueue.too-late
   calls:
     - {is: dead, operation: enqueueJob, body: {queue: "${name}", start_by: "2020-01-01T00:00:00Z"}}

@@ -86,9 +86,9 @@ def call(path, body, method="POST"):
     return answer.json()
 
 
-def a_job_held_by(holder_call):
+def a_job_held_by(holder_call, **fields):
     queue = uuid.uuid4().hex
-    call("jobs", {"queue": queue})
+    call("jobs", {"queue": queue, **fields})
     job = call("jobs/claim", {"queues": [queue], "worker": holder_call["worker"]})["jobs"][0]
     if holder_call.get("fencing_token"):
         holder_call["fencing_token"] = job["attempts"]
@@ -107,9 +107,9 @@ def hold_first_job(member):
     return hold
 
 
-def job_after(verb, body):
+def job_after(verb, body, **fields):
     def prepare(case):
-        case.path_parameters["job_id"] = a_job_held_by(body)
+        case.path_parameters["job_id"] = a_job_held_by(body, **fields)
         call(f"jobs/{case.path_parameters['job_id']}/{verb}", body)
 
     return prepare
@@ -234,6 +234,7 @@ PREPARED = {
     "cancelJob": job_after("heartbeat", {"worker": "w"}),
     "retryJob": job_after("fail", {"worker": "w", "terminal": True}),
     "rerunJob": job_after("fail", {"worker": "w", "terminal": True}),
+    "skipJob": job_after("fail", {"worker": "w", "terminal": True}, sequence_key="k"),
     "getJobLog": read_first_attempt,
     "getAttestation": job_after("complete", {"worker": "w", "outcome": "passed", "attestation": {"media_type": "a/b", "body": "YQ=="}}),
     "watchEvents": watch_from_the_start,

@@ -80,6 +80,28 @@ public final class EnqueueConformanceTest extends DrivenWorker {
         .satisfies(job -> assertThat(job.get("sequence_version").asLong()).isEqualTo(9_007_199_254_740_991L));
   }
 
+  @Test
+  @DisplayName("A failed job halts its sequence until it is skipped, unless `halt_on_failure` is false")
+  void a_failed_job_halts_its_sequence_until_it_is_skipped() {
+    call("enqueueJob", "queue: QUEUE, sequence_key: k, halt_on_failure: false");
+    JsonNode halting = call("enqueueJob", "queue: QUEUE, sequence_key: k");
+    String haltingId = halting.get("job_id").asText();
+    String last = call("enqueueJob", "queue: QUEUE, sequence_key: k").get("job_id").asText();
+    for (int i = 0; i < 2; i++) {
+      call("completeJob", "worker: w, fencing_token: 1, outcome: failed, job_id: " + claimNext());
+    }
+
+    assertThat(halting.get("max_attempts").asInt()).isEqualTo(14);
+    assertThat(call("getJob", "job_id: " + last).path("waiting_for").asText()).isEqualTo("halted");
+    assertThat(call("listJobs", "queue: QUEUE, halts_sequence: true").findValuesAsText("job_id")).containsExactly(haltingId);
+    call("skipJob", "job_id: " + haltingId);
+    assertThat(claimNext()).isEqualTo(last);
+  }
+
+  private String claimNext() {
+    return call("claimJob", "queues: [QUEUE], worker: w, wait_seconds: 10").findValue("job_id").asText();
+  }
+
   private JsonNode enqueueSum(URI server, String via) {
     var order = Driver.order("enqueue_sum").put("server", server.toString()).put("queue", queue).put("a", 1).put("b", 2);
     return driver.ask(via == null ? order : order.put("via", via));

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /**
@@ -57,6 +58,7 @@ final class Stage {
   private final boolean isToRead;
   private final boolean isServed;
   private final boolean readsLog;
+  private final boolean needsSequence;
   private final Map<String, JsonNode> values = new LinkedHashMap<>();
   private final List<Map<String, JsonNode>> jobs = new ArrayList<>();
 
@@ -69,6 +71,7 @@ final class Stage {
     this.isToRead = operation.isRead();
     this.isServed = served.contains(operation.id());
     this.readsLog = operation.id().equals("getJobLog");
+    this.needsSequence = operation.id().equals("skipJob");
     Set<String> needs = isServed ? needs(operation, contract) : Set.of();
     String name = UUID.randomUUID().toString();
     String queue = "q-" + name;
@@ -271,6 +274,9 @@ final class Stage {
     ObjectNode request = NODES.objectNode().put("queue", queue).put("priority", 7).put("max_attempts", 9)
         .put("unique_key", UUID.randomUUID().toString()).put("subject_digest", "sha256:" + HEX);
     request.putObject("payload").put("text", "ünï ☃").put("number", 1.5);
+    if (needsSequence) {
+      request.put("sequence_key", "k");
+    }
     JsonNode job = plain.post("/v1/jobs", request);
     if (state.equals("queued")) {
       return job;
@@ -369,9 +375,13 @@ final class Stage {
     }
     if (body.has("cron")) {
       body.withObjectProperty("job").remove(List.of("run_at", "name", "after", "request_id", "sequence_version", "max_delay_seconds", "start_by",
-          "delay_seconds"));
+          "delay_seconds", "halt_on_failure"));
     } else if (operation.id().startsWith("enqueue")) {
       separateExclusiveFields(body);
+      if (operation.id().equals("enqueueJob") && Stream.of(contract, server).allMatch(Stage::haltsSequences)) {
+        // Only the mode wait accepts this field. The jobs of enqueueJobs have the other modes, and the dependencies.
+        body.put("sequence_mode", "wait").put("halt_on_failure", false).remove(List.of("after", "on_dependency_failure"));
+      }
     } else if (operation.id().equals("saveStep")) {
       // The children that a job waits for cannot have these fields.
       body.get("jobs").forEach(child -> ((ObjectNode) child)
@@ -387,11 +397,16 @@ final class Stage {
     return new Operation.Call(operation, parameters, body);
   }
 
+  private static boolean haltsSequences(Contract contract) {
+    return contract.schema("EnqueueJobRequest").path("properties").has("halt_on_failure");
+  }
+
   /** Some fields of a job exclude each other. The last job of a batch has those of a debounce, and other jobs have the alternatives. */
   private static void separateExclusiveFields(ObjectNode body) {
     List<JsonNode> requests = body.has("jobs") ? body.get("jobs").valueStream().toList() : List.of(body);
     for (int i = 0; i < requests.size(); i++) {
       ObjectNode job = (ObjectNode) requests.get(i);
+      job.remove("halt_on_failure");
       if (i == JOBS - 1 && job.has("sequence_mode")) {
         job.put("sequence_mode", "replace").remove(List.of("run_at", "after", "on_dependency_failure"));
       } else {

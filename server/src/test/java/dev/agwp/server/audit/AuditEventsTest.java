@@ -45,6 +45,8 @@ final class AuditEventsTest {
   void every_operation_that_changes_something_leaves_exactly_one_event(TestDatabase database) {
     Api api = database.serve(Webhooks.LOOPBACK);
     List<String> held = IntStream.range(0, 8).mapToObj(i -> api.aClaimedJob("w")).toList();
+    String halting = api.aClaimedJob("w", "\"sequence_key\": \"k\"");
+    api.call("fail", halting, "w", "\"terminal\": true").ok();
     Map<String, Runnable> changes = new LinkedHashMap<>();
     changes.put("heartbeatJob", () -> api.call("heartbeat", held.get(0), "w").ok());
     changes.put("heartbeatJobs", () -> api.post("/v1/jobs/heartbeat", many("heartbeats", "heartbeat", held.get(0), "")).ok());
@@ -76,6 +78,7 @@ final class AuditEventsTest {
     changes.put("updateWebhook", () -> api.patch("/v1/webhooks/w", Webhooks.PAUSED).ok());
     changes.put("removeWebhook", () -> api.send(api.request("/v1/webhooks/w/remove").POST(BodyPublishers.noBody()).build()).ok());
     changes.put("saveStep", () -> api.call("steps", held.get(7), "w", "\"fencing_token\": 1", "\"name\": \"s\"").ok());
+    changes.put("skipJob", () -> api.send(api.request("/v1/jobs/" + halting + "/skip").POST(BodyPublishers.noBody()).build()).ok());
 
     changes.forEach((operation, change) -> {
       List<String> before = AuditRows.kinds(database);
@@ -83,11 +86,11 @@ final class AuditEventsTest {
       assertThat(AuditRows.kinds(database)).as(operation).hasSize(before.size() + 1);
     });
 
-    assertThat(AuditRows.kinds(database).subList(16, 41)).containsExactly("job_heartbeat", "job_heartbeat", "job_completed",
+    assertThat(AuditRows.kinds(database).subList(19, 45)).containsExactly("job_heartbeat", "job_heartbeat", "job_completed",
         "job_completed", "job_failed", "job_failed", "job_cancelled", "job_released", "job_claimed", "job_retried", "job_enqueued",
         "job_enqueued", "queue_updated", "lease_acquired", "lease_renewed", "integration_accepted", "lease_released",
         "schedule_updated", "job_enqueued", "job_enqueued", "schedule_removed", "jobs_changed", "webhook_updated", "webhook_removed",
-        "job_step_saved");
+        "job_step_saved", "job_skipped");
     Set<String> changing = Contract.load().operations().stream().filter(operation -> !operation.method().equals("get"))
         .map(Contract.Operation::id).collect(Collectors.toSet());
     // Its event needs a change that is still running: a_change_that_is_stopped_changes_no_more_jobs.

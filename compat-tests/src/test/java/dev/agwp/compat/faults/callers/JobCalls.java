@@ -91,7 +91,7 @@ public final class JobCalls {
       body.put("timeout_seconds", LEASE_SECONDS * (1 + caller.random.nextInt(MAX_TIMEOUT_LEASES)));
     }
     if (caller.random.nextInt(4) == 0) {
-      body.put("sequence_key", "s" + sequenceJobs.getAndIncrement() / JOBS_PER_SEQUENCE);
+      body.put("sequence_key", "s" + sequenceJobs.getAndIncrement() / JOBS_PER_SEQUENCE).put("halt_on_failure", false);
     }
     if (caller.random.nextBoolean()) {
       enqueued(caller, caller.post("/v1/jobs", body, null, Action.ENQUEUE, null, null, null));

@@ -97,6 +97,13 @@ final class Script {
     setUp("cancelJob", "/v1/jobs/${" + job + "}/cancel", null, null);
   }
 
+  /** Makes a dead job that halts its own sequence, and keeps its ID under this name. */
+  void haltSequence(String job) {
+    setUp("enqueueJob", "/v1/jobs", NODES.objectNode().put("queue", name).put("sequence_key", job), Map.of(job, "/job_id"));
+    claim(1);
+    setUp("failJob", "/v1/jobs/${" + job + "}/fail", NODES.objectNode().put("worker", worker()).put("terminal", true), null);
+  }
+
   /** Leases a path, kept as lease0 and token0 for 0, and so on. */
   void lease(int number) {
     setUp("acquireLease", "/v1/leases", leaseOf(number, LEASE_SECONDS), Map.of("lease" + number, "/lease_id", "token" + number, "/fencing_token"));

@@ -76,6 +76,10 @@ final class Stage {
       // The first of all by its name, whatever other conversations leave.
       script.setUp("enqueueJob", "/v1/jobs", NODES.objectNode().put("queue", "-"), null);
     }
+    if (path.endsWith("/skip")) {
+      IntStream.range(0, uses).forEach(use -> script.haltSequence("job" + use));
+      return;
+    }
     script.enqueue(uses);
     boolean attested = path.endsWith("/attestation");
     if (claimed || attested) {
