@@ -34,6 +34,24 @@ func TestRecorderListsRequestsAndPayloadsInOrder(t *testing.T) {
 	equal(t, "next ID", aJob(t, recorder.Client, "q").JobId, "test-job-5")
 }
 
+func TestJobsInTheModeWaitDefaultTo14Attempts(t *testing.T) {
+	key := agwp.Ptr("k")
+	requests := []agwp.EnqueueJobRequest{
+		{Queue: "q", SequenceKey: key},
+		{Queue: "q", SequenceKey: key, SequenceMode: agwp.Ptr(agwp.SequenceModeWait)},
+		{Queue: "q", SequenceKey: key, SequenceMode: agwp.Ptr(agwp.SequenceModeReplace)},
+		{Queue: "q"},
+	}
+	var attempts []uint64
+	for _, job := range must(agwptest.NewRecorder(t).Client.EnqueueJobs(context.Background(), requests))(t) {
+		attempts = append(attempts, job.MaxAttempts)
+	}
+	claimed, _ := agwptest.Claim(agwp.Job{SequenceKey: key})
+
+	equal(t, "recorded", fmt.Sprint(attempts), "[14 14 5 5]")
+	equal(t, "claimed", claimed.Job().MaxAttempts, 14)
+}
+
 func TestRecorderRejectsInvalidRequestsAndOtherOperations(t *testing.T) {
 	ctx, tries := context.Background(), 0
 	recorder := agwptest.NewRecorder(t, agwp.WithTokenSource(func(context.Context) (string, error) {

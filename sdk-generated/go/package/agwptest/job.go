@@ -39,7 +39,7 @@ func NewJob[P any](t testing.TB, jobType agwp.JobType[P], payload P, overrides .
 }
 
 // Claim turns a job into a claimed job without a server, for calling a handler directly. The second result returns the log so far.
-// Unset fields default to the ID test-job, the first of 5 attempts and the holder local|test.
+// Unset fields default to the ID test-job, the first attempt, the server's default MaxAttempts and the holder local|test.
 func Claim(job agwp.Job) (claimed *agwp.ClaimedJob, log func() string) {
 	return claim(job, &Steps{})
 }
@@ -49,11 +49,19 @@ func claim(job agwp.Job, steps *Steps) (claimed *agwp.ClaimedJob, log func() str
 	job.State = agwp.JobStateClaimed
 	job.Attempts = cmp.Or(job.Attempts, 1)
 	job.AttemptsUsed = cmp.Or(job.AttemptsUsed, &job.Attempts)
-	job.MaxAttempts = cmp.Or(job.MaxAttempts, 5)
+	job.MaxAttempts = maxAttempts(job)
 	job.ClaimedBy = cmp.Or(job.ClaimedBy, agwp.Ptr("local|test"))
 	// With told set, output only collects.
 	written := &output{told: true}
 	return testhook.Claim.(func(agwp.Job, io.Writer, any) *agwp.ClaimedJob)(job, written, stepStore{steps}), written.String
+}
+
+// maxAttempts returns the job's MaxAttempts, or the server's default if they are unset.
+func maxAttempts(job agwp.Job) uint64 {
+	if job.SequenceKey != nil && (job.SequenceMode == nil || *job.SequenceMode == string(agwp.SequenceModeWait)) {
+		return cmp.Or(job.MaxAttempts, 14)
+	}
+	return cmp.Or(job.MaxAttempts, 5)
 }
 
 // Attempt is the result of [Run].

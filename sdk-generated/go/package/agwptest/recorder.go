@@ -87,7 +87,7 @@ func (r *Recorder) record(requests ...agwp.EnqueueJobRequest) ([]agwp.Job, error
 	for i := range jobs {
 		r.lastID++
 		job := &jobs[i]
-		job.JobId, job.State, job.MaxAttempts = fmt.Sprint("test-job-", r.lastID), agwp.JobStateQueued, cmp.Or(job.MaxAttempts, 5)
+		job.JobId, job.State, job.MaxAttempts = fmt.Sprint("test-job-", r.lastID), agwp.JobStateQueued, maxAttempts(*job)
 		job.CreatedAt, job.UpdatedAt = now, now
 		job.RunAt = cmp.Or(job.RunAt, now.Add(time.Duration(*cmp.Or(job.DelaySeconds, new(int32)))*time.Second))
 	}

@@ -12,7 +12,7 @@ use super::steps::StepStore;
 use super::test_steps::TestSteps;
 use super::{ClaimedJob, Outcome, on_this_runtime};
 use crate::message::request_id;
-use crate::models::{EnqueueJobRequest, Job};
+use crate::models::{EnqueueJobRequest, Job, SequenceMode};
 use crate::server_limits::{first, in_json, in_text};
 use crate::{BoxError, Timestamp};
 
@@ -44,8 +44,10 @@ impl TestJob {
     #[must_use]
     pub fn new(mut request: EnqueueJobRequest) -> Self {
         let (payload, now) = (request.payload.take(), Timestamp::now());
+        let in_mode_wait = request.sequence_key.is_some() && matches!(request.sequence_mode, None | Some(SequenceMode::Wait));
+        let max_attempts = if in_mode_wait { 14 } else { 5 };
         let mut fields = json!({
-            "job_id": request_id(), "state": "claimed", "claimed_by": "local|test", "priority": 0, "attempts": 1, "max_attempts": 5,
+            "job_id": request_id(), "state": "claimed", "claimed_by": "local|test", "priority": 0, "attempts": 1, "max_attempts": max_attempts,
             "run_at": now, "created_at": now, "updated_at": now, "claimed_at": now,
         });
         for (name, value) in json!(request).as_object().into_iter().flatten() {

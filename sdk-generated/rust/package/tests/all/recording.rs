@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use agwp::models::{EnqueueJobRequest, EnqueueJobsRequest, JobState};
+use agwp::models::{EnqueueJobRequest, EnqueueJobsRequest, JobState, SequenceMode};
 use agwp::testing::RecordingClient;
 use agwp::{Error, JobType, Router, Worker};
 use serde::{Deserialize, Serialize};
@@ -35,6 +35,17 @@ async fn requests_are_recorded_in_order_until_cleared() {
 
     recorder.clear();
     assert_eq!(recorder.requests(), []);
+}
+
+#[tokio::test]
+async fn jobs_in_the_mode_wait_default_to_14_attempts() {
+    let keyed = EnqueueJobRequest::new("mail").sequence_key("k");
+    let in_mode = |mode| keyed.clone().sequence_mode(mode);
+    let requests = vec![keyed.clone(), in_mode(SequenceMode::Wait), in_mode(SequenceMode::Replace), EnqueueJobRequest::new("mail")];
+
+    let jobs = RecordingClient::new().enqueue_jobs(EnqueueJobsRequest::new(requests)).await.unwrap().jobs;
+
+    assert_eq!(jobs.iter().map(|job| job.max_attempts).collect::<Vec<_>>(), [14, 14, 5, 5]);
 }
 
 #[tokio::test]

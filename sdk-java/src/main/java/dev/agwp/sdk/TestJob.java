@@ -3,6 +3,7 @@ package dev.agwp.sdk;
 import dev.agwp.sdk.internal.DecodingRules;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
+import dev.agwp.sdk.model.SequenceMode;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.io.ByteArrayOutputStream;
@@ -19,6 +20,7 @@ import org.slf4j.LoggerFactory;
 public final class TestJob {
   private static final Logger LOG = LoggerFactory.getLogger(TestJob.class);
   private static final long MAX_ATTEMPTS_DEFAULT = 5;
+  private static final long MAX_ATTEMPTS_IN_MODE_WAIT = 14;
 
   private final ByteArrayOutputStream log = new ByteArrayOutputStream();
   private final ClaimedJob claimed;
@@ -46,8 +48,9 @@ public final class TestJob {
   /** Returns the job that a server would create for the request. */
   static Job queued(EnqueueJobRequest request) {
     OffsetDateTime now = OffsetDateTime.now(ZoneOffset.UTC);
-    Job job = new Job().jobId(UUID.randomUUID().toString()).state(JobState.QUEUED).priority(0).attempts(0L).maxAttempts(MAX_ATTEMPTS_DEFAULT)
-        .runAt(now).createdAt(now).updatedAt(now);
+    boolean inModeWait = request.getSequenceKey() != null && (request.getSequenceMode() == null || request.getSequenceMode() == SequenceMode.WAIT);
+    Job job = new Job().jobId(UUID.randomUUID().toString()).state(JobState.QUEUED).priority(0).attempts(0L)
+        .maxAttempts(inModeWait ? MAX_ATTEMPTS_IN_MODE_WAIT : MAX_ATTEMPTS_DEFAULT).runAt(now).createdAt(now).updatedAt(now);
     try {
       return ExactDecimals.JSON.readerForUpdating(job).readValue(Transport.JSON.writeValueAsBytes(request));
     } catch (IOException unwritable) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
+import dev.agwp.sdk.model.SequenceMode;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,16 @@ final class RecordingClientTest {
     assertThat(client.payloads(UNNAMED)).containsExactly(TEN);
     client.clear();
     assertThat(client.requests()).isEmpty();
+  }
+
+  @Test
+  void jobs_in_the_mode_wait_default_to_14_attempts() {
+    JobType<Charge> keyed = CHARGE.withDefaults(job -> job.sequenceKey("k"));
+
+    List<Job> jobs = client.enqueueJobs(List.of(keyed.request(TEN), keyed.request(TEN).sequenceMode(SequenceMode.WAIT),
+        keyed.request(TEN).sequenceMode(SequenceMode.REPLACE), CHARGE.request(TEN)));
+
+    assertThat(jobs).extracting(Job::getMaxAttempts).containsExactly(14L, 14L, 5L, 5L);
   }
 
   @Test
