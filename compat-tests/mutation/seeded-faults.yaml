@@ -387,12 +387,12 @@
   patches:
     - file: dev/agwp/server/lease/LeaseMapper.xml
       from: |2
-               set expires_at = now_ms + #{ttlSeconds} * 1000
+                   expires_at = now_ms + coalesce(#{ttlSeconds,jdbcType=INTEGER}, ttl_seconds) * 1000
               from applied
             <include refid="held_by_caller"/>
                and state = 'held'
       to: |2
-               set expires_at = now_ms + #{ttlSeconds} * 1000
+                   expires_at = now_ms + coalesce(#{ttlSeconds,jdbcType=INTEGER}, ttl_seconds) * 1000
               from applied
             <include refid="held_by_caller"/>
 

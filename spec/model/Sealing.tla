@@ -1,18 +1,16 @@
 ------------------------------- MODULE Sealing -------------------------------
 \* Transactions leave events, and the sequencers of several replicas give them their places in the audit log (ADR-0020, ADR-0028). Any of them may
-\* stand still for any time between what it read and what it writes, or die there. Some servers are from before 1.7.0, and know no segments.
+\* stand still for any time between what it read and what it writes, or die there.
 EXTENDS Naturals, Sequences, FiniteSets
 
 CONSTANTS
-  Sealers,       \* Some of "new1", "new2" and "old".
+  Sealers,       \* The replicas.
   ChecksHead,    \* Whether events are sealed only behind the head that was read: lockHead, moveHead and the unique seq each see to it.
-  CountsDropped, \* Whether a sealer gives up when one of the rows that it has read is gone.
-  TakesOver,     \* Whether the transaction of an older server first turns all segments into rows that an older sealer sees.
   EventsMax      \* A bound of the check alone.
 
 VARIABLES
   open,      \* Transactions that have drawn their id and not committed: nobody else sees their row yet. Each holds the lock of its job.
-  unsealed,  \* The view audit_unsealed.
+  unsealed,  \* The table audit_segment.
   log,       \* audit_event by its places. The hash of an event is all events up to it, so that no two histories have the same.
   head,      \* The hash in audit_head; its seq is the length of that.
   looks,     \* What each sealer has read.
@@ -31,26 +29,18 @@ Init ==
   /\ jobs = <<>>
 
 -----------------------------------------------------------------------------
-\* A transaction is two steps, since ids are drawn in one order and become visible in another. An event stands for its id too: a segment that is
-\* taken over gets another id, but keeps its place among the others.
+\* A transaction is two steps, since ids are drawn in one order and become visible in another. An event stands for its id too.
 
-Segments == {row \in unsealed : row.table = "segment"}
-
-Locked == UNION {transaction.taken : transaction \in open}
-
-Write(job, table) ==
-  LET taken == IF table = "pending" /\ TakesOver THEN Segments ELSE {} IN
+Write(job) ==
   /\ Len(jobs) < EventsMax
   /\ \A transaction \in open : jobs[transaction.event] # job
-  /\ taken \cap Locked = {}
   /\ jobs' = Append(jobs, job)
-  /\ open' = open \cup {[event |-> Len(jobs'), table |-> table, taken |-> taken]}
+  /\ open' = open \cup {[event |-> Len(jobs')]}
   /\ UNCHANGED <<unsealed, log, head, looks>>
 
 Commit(transaction) ==
   /\ open' = open \ {transaction}
-  /\ unsealed' = (unsealed \ transaction.taken) \cup {[row EXCEPT !.table = "pending"] : row \in transaction.taken}
-                   \cup {[event |-> transaction.event, table |-> transaction.table]}
+  /\ unsealed' = unsealed \cup {transaction}
   /\ UNCHANGED <<log, head, looks, jobs>>
 
 -----------------------------------------------------------------------------
@@ -64,9 +54,8 @@ ReadHead(sealer) ==
   /\ UNCHANGED <<open, unsealed, log, head, jobs>>
 
 ReadRows(sealer) ==
-  LET seen == IF sealer = "old" THEN unsealed \ Segments ELSE unsealed IN
   /\ looks[sealer].at = "head"
-  /\ \E newest \in seen : Looks(sealer, [looks[sealer] EXCEPT !.at = "rows", !.rows = {row \in seen : row.event <= newest.event}])
+  /\ \E newest \in unsealed : Looks(sealer, [looks[sealer] EXCEPT !.at = "rows", !.rows = {row \in unsealed : row.event <= newest.event}])
   /\ UNCHANGED <<open, unsealed, log, head, jobs>>
 
 InOrder(rows) == [place \in 1..Cardinality(rows) |-> (CHOOSE row \in rows : Cardinality({r \in rows : r.event <= row.event}) = place).event]
@@ -78,8 +67,7 @@ Seal(sealer) ==
   IN
   /\ look.at = "rows"
   /\ ChecksHead => Len(head) = Len(look.head)
-  /\ look.rows \cap Locked = {}
-  /\ CountsDropped => look.rows \subseteq unsealed
+  /\ look.rows \subseteq unsealed
   /\ log' = [place \in DOMAIN log \cup places |-> IF place \in places THEN SubSeq(hash, 1, place) ELSE log[place]]
   /\ head' = hash
   /\ unsealed' = unsealed \ look.rows
@@ -90,7 +78,7 @@ Seal(sealer) ==
 GiveUp(sealer) == looks[sealer].at # "idle" /\ Looks(sealer, Idle) /\ UNCHANGED <<open, unsealed, log, head, jobs>>
 
 Next ==
-  \/ \E job \in {"j", "k"}, table \in {"segment", "pending"} : (jobs = <<>> => job = "j") /\ Write(job, table)
+  \/ \E job \in {"j", "k"} : (jobs = <<>> => job = "j") /\ Write(job)
   \/ \E transaction \in open : Commit(transaction)
   \/ \E sealer \in Sealers : ReadHead(sealer) \/ ReadRows(sealer) \/ Seal(sealer) \/ GiveUp(sealer)
 

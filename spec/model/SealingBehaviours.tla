@@ -16,18 +16,15 @@ SealerSteps(sealer) ==
   \/ ReadHead(sealer) /\ Did(sealer, "read head", "", 0, "")
   \/ ReadRows(sealer) /\ Did(sealer, "read rows", IF read = unsealed THEN "all" ELSE "oldest", Cardinality(read), "")
   \/ Seal(sealer) /\ Did(sealer, "seal", "", Cardinality(look.rows), "sealed")
-  \/ /\ look.at = "rows" /\ look.rows \cap Locked = {} /\ ~ENABLED Seal(sealer)
+  \/ /\ look.at = "rows" /\ ~ENABLED Seal(sealer)
      /\ GiveUp(sealer)
-     /\ Did(sealer, "seal", "", 0,
-            IF head = look.head THEN "a row is gone" ELSE IF look.rows \subseteq unsealed THEN "stale head" ELSE "sealed before")
+     /\ Did(sealer, "seal", "", 0, IF look.rows \subseteq unsealed THEN "stale head" ELSE "sealed before")
   \/ MayFail /\ ENABLED Seal(sealer) /\ GiveUp(sealer) /\ Did(sealer, "is broken off", "", 0, "")
   \/ MayFail /\ look.at = "rows" /\ GiveUp(sealer) /\ Did(sealer, "dies", "", 0, "")
 
 PlayedNext ==
-  \/ \E job \in {"j", "k"}, table \in {"segment", "pending"} : Write(job, table) /\ Did(job, "write", table, Len(jobs'), "")
-  \/ \E transaction \in open :
-       /\ Commit(transaction)
-       /\ Did(jobs[transaction.event], "commit", transaction.table, transaction.event, IF transaction.taken = {} THEN "" ELSE "took over")
+  \/ \E job \in {"j", "k"} : Write(job) /\ Did(job, "write", "", Len(jobs'), "")
+  \/ \E transaction \in open : Commit(transaction) /\ Did(jobs[transaction.event], "commit", "", transaction.event, "")
   \/ \E sealer \in Sealers : SealerSteps(sealer)
 
 PlayedInit == Init /\ last = [by |-> "", call |-> "begin", on |-> "", of |-> 0, answer |-> ""]

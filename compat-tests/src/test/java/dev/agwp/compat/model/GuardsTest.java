@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class GuardsTest {
   private static final String PAGE = Tlc.read(Tlc.MODELS.resolve("README.md"));
   private static final Pattern GUARD = Pattern.compile("(?m)^\\| `(\\w+)` \\| `(\\w+ = \\w+)`.*\\| `(\\w+)` \\|$");
-  private static final int GUARDS = 15;
+  private static final int GUARDS = 13;
 
   @ParameterizedTest
   @CsvSource({"Leases, 2000", "Integrations, 3000", "Sealing, 4000", "Archive, 3000", "Cut, 4000"})
@@ -26,7 +26,7 @@ final class GuardsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"Leases, LeasesMax = 3", "RestoredLeases, Lift = 2", "Integrations, ChangesMax = 4", "Sealing, EventsMax = 3", "Archive, TimeMax = 3",
+  @CsvSource({"Leases, LeasesMax = 3", "RestoredLeases, Lift = 2", "Integrations, ChangesMax = 4", "Sealing, EventsMax = 4", "Archive, TimeMax = 3",
       "Cut, Events = 3"})
   void a_model_keeps_every_promise_in_longer_histories_too(String model, String bound) {
     Tlc.check(model, model, bound).holds(10_000);

@@ -30,8 +30,6 @@ public interface AuditMapper {
 
   int dropSegments(@Param("ids") Long[] eventIds);
 
-  int dropPending(@Param("ids") Long[] eventIds);
-
   int moveHead(@Param("seqBefore") long seqBefore, @Param("seq") long seq, @Param("chainHash") byte[] chainHash);
 
   Long unsealedAgeMs();

@@ -72,7 +72,7 @@ public final class Sequencer extends RepeatedWork {
     }
   }
 
-  /** What was to be sealed has been sealed by another server, or a server before 1.7.0 is about to. */
+  /** What was to be sealed has been sealed by another server. */
   static final class Overtaken extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -113,7 +113,7 @@ public final class Sequencer extends RepeatedWork {
       byte[] chainHash = Arrays.copyOfRange(chainHashes, chainHashes.length - Chain.HASH_BYTES, chainHashes.length);
       if (audit.moveHead(head.seq(), head.seq() + events, chainHash) != 1
           || audit.seal(head.seq(), head.seq() + events, eventsARow, rows, chainHashes) != rows.length
-          || audit.dropSegments(eventIds) + audit.dropPending(eventIds) != eventIds.length) {
+          || audit.dropSegments(eventIds) != eventIds.length) {
         throw new Overtaken(head);
       }
       return events;

@@ -103,7 +103,6 @@ final class Grant {
     LeaseRow lease = LeaseMapper.of(tx).store(new NewLease(
         asked.repo(), token, LEASE_IDS.generate().toString(), JsonList.text(asked.paths()), asked.holder(), asked.requestId(),
         repo.nowMs(), asked.ttlSeconds()));
-    LeaseMapper.of(tx).storeTtl(lease.leaseId(), asked.ttlSeconds());
     AuditLog.add(tx, LeaseEvents.acquired(lease, asked.httpRequestId()));
     return lease;
   }

@@ -2,6 +2,7 @@ package dev.agwp.server.lease;
 
 import dev.agwp.server.http.message.Page;
 import dev.agwp.server.storage.Transaction;
+import jakarta.annotation.Nullable;
 import java.util.Collection;
 import java.util.List;
 import org.apache.ibatis.annotations.Param;
@@ -41,12 +42,8 @@ public interface LeaseMapper {
 
   int storePaths(@Param("repo") String repo, @Param("fencingToken") long fencingToken, @Param("rows") List<PathRow> paths);
 
-  void storeTtl(@Param("leaseId") String leaseId, @Param("ttlSeconds") int ttlSeconds);
-
-  /** Returns the length that was last specified for a lease, or null if none is stored. */
-  Integer findTtl(@Param("leaseId") String leaseId);
-
-  LeaseRow renew(@Param("call") LeaseCall call, @Param("ttlSeconds") int ttlSeconds);
+  /** A null {@code ttlSeconds} renews for the length that was last specified. */
+  LeaseRow renew(@Param("call") LeaseCall call, @Param("ttlSeconds") @Nullable Integer ttlSeconds);
 
   LeaseRow release(@Param("call") LeaseCall call);
 

@@ -17,7 +17,8 @@ public record LeaseRow(
     long fencingToken,
     long acquiredAt,
     long expiresAt,
-    String state) {
+    String state,
+    int ttlSeconds) {
 
   public Lease toMessage() {
     return new Lease()

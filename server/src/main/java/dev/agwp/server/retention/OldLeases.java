@@ -65,7 +65,6 @@ final class OldLeases implements OldRecords.Kind<OldLeases.Ended> {
       return null;
     }
     removed.forEach(lease -> mapper.removeLeasePaths(repo, lease.fencingToken(), JsonList.texts(lease.paths()).toArray(String[]::new)));
-    mapper.removeLeaseTtls(removed.stream().map(Gone::leaseId).toArray(String[]::new));
     Removed.LEASE.note(tx, removed.stream().map(Gone::leaseId).toList());
     return "leases=" + removed.size() + " kept_seconds=" + keptSeconds + " repo=" + repo;
   }

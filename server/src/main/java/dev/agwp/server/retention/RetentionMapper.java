@@ -78,8 +78,6 @@ public interface RetentionMapper {
   /** Those of them that nobody has renewed meanwhile. */
   List<OldLeases.Gone> removeLeases(@Param("repo") String repo, @Param("tokens") List<Long> tokens, @Param("endedUntil") long endedUntil);
 
-  void removeLeaseTtls(@Param("names") String[] leaseIds);
-
   int removeLeasePaths(@Param("repo") String repo, @Param("fencingToken") long fencingToken, @Param("names") String[] paths);
 
   /** The next integrations of a repo, in their order. */

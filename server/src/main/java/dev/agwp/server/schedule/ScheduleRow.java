@@ -13,24 +13,16 @@ import java.util.stream.Stream;
 /**
  * A row of the schedule table.
  *
- * @param storedZone the column {@code time_zone}; use {@link #timeZone()}
  * @param job an EnqueueJobRequest as JSON
  * @param principal who last changed its job or its times, in whose name jobs are enqueued
  * @param nextAt the first time that no job was enqueued for; null when none comes, and while it is paused
  */
 public record ScheduleRow(
-    String name, String cron, String storedZone, String queue, String job, String principal, String missedRuns, boolean paused, Long nextAt,
+    String name, String cron, String timeZone, String queue, String job, String principal, String missedRuns, boolean paused, Long nextAt,
     Long lastRunAt, String lastJobId) {
   private static final int RUNS_TOLD = 5;
-  /** Releases 1.9 and 1.10 stored this suffix after the time zone of an expression with {@code L} or {@code #}. */
-  private static final String RELATIVE_DAYS_MARK = " (needs AGWP 1.9)";
-
-  String timeZone() {
-    return storedZone.replace(RELATIVE_DAYS_MARK, "");
-  }
 
   Schedule toMessage() {
-    String timeZone = timeZone();
     List<Long> next = RunTimes.knows(timeZone) ? RunTimes.of(cron, timeZone).from(nextAt, RUNS_TOLD) : Stream.ofNullable(nextAt).toList();
     return new Schedule()
         .schedule(name)
@@ -50,11 +42,11 @@ public record ScheduleRow(
   }
 
   ScheduleRow ran(long runAt, String jobId) {
-    return new ScheduleRow(name, cron, storedZone, queue, job, principal, missedRuns, paused, nextAt, runAt, jobId);
+    return new ScheduleRow(name, cron, timeZone, queue, job, principal, missedRuns, paused, nextAt, runAt, jobId);
   }
 
   ScheduleRow goingOnAt(Long next) {
-    return new ScheduleRow(name, cron, storedZone, queue, job, principal, missedRuns, paused, next, lastRunAt, lastJobId);
+    return new ScheduleRow(name, cron, timeZone, queue, job, principal, missedRuns, paused, next, lastRunAt, lastJobId);
   }
 
   static <T> Optional<T> read(String job, Class<T> type) {

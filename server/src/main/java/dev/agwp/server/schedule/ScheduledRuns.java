@@ -127,7 +127,7 @@ public final class ScheduledRuns extends DatabaseWork {
   /** Empty for one that this server cannot run. It is left out from now on, or it would hold up all behind it. */
   private Optional<EnqueueJobRequest> nextJob(ScheduleRow schedule) {
     if (!RunTimes.knows(schedule.timeZone())) {
-      if (unknownZones.add(schedule.storedZone())) {
+      if (unknownZones.add(schedule.timeZone())) {
         LOG.warn("this server's Java runtime does not know the time zone {}, so it leaves schedules such as {} to other servers; update it",
             schedule.timeZone(), schedule.name());
       }

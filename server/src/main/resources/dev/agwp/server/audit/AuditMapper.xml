@@ -62,10 +62,10 @@
   <select id="pending" resultMap="pending">
     with next as (
       select event_id, sum(events) over (order by event_id) - events as events_before
-        from (select event_id, events from audit_unsealed order by event_id limit #{eventsMax}) as oldest
+        from (select event_id, events from audit_segment order by event_id limit #{eventsMax}) as oldest
     )
     select event_id, preimages
-      from audit_unsealed
+      from audit_segment
      where event_id &lt;= (select max(event_id) from next where events_before &lt; #{eventsMax})
      order by event_id
   </select>
@@ -78,15 +78,8 @@
       from <include refid="dialect.list_as_rows"/>
   </insert>
 
-  <!-- Fewer rows than ids: a server before 1.7.0 has taken over what it does not know, to seal it (ADR-0028). -->
   <delete id="dropSegments">
     delete from audit_segment
-     where event_id <include refid="dialect.is_among_ids"/>
-  </delete>
-
-  <!-- What servers before 1.7.0 have left. -->
-  <delete id="dropPending">
-    delete from audit_pending
      where event_id <include refid="dialect.is_among_ids"/>
   </delete>
 
@@ -102,7 +95,7 @@
   <!-- How long the oldest pending event has waited; null when there is none. -->
   <select id="unsealedAgeMs" resultType="java.lang.Long">
     select <include refid="dialect.now_ms"/> - created_at
-      from (select event_id, created_at from audit_unsealed order by event_id limit 1) as oldest
+      from (select event_id, created_at from audit_segment order by event_id limit 1) as oldest
   </select>
 
   <select id="findHead" resultMap="head">

@@ -9,7 +9,7 @@
   <!-- A lease whose time has passed is said to have expired, though its holder may still renew it. -->
   <sql id="columns">
     lease_id, repo, paths, holder, fencing_token, acquired_at, expires_at,
-    case when state = 'held' and expires_at &lt;= <include refid="dialect.now_ms"/> then 'expired' else state end as state
+    case when state = 'held' and expires_at &lt;= <include refid="dialect.now_ms"/> then 'expired' else state end as state, ttl_seconds
   </sql>
 
   <!-- The ranges that overlap what a request names. -->
@@ -236,20 +236,10 @@
   </select>
 
   <select id="store" resultType="dev.agwp.server.lease.LeaseRow" affectData="true" flushCache="true">
-    insert into lease (repo, fencing_token, lease_id, paths, holder, request_id, state, acquired_at, expires_at)
+    insert into lease (repo, fencing_token, lease_id, paths, holder, request_id, state, acquired_at, expires_at, ttl_seconds)
     values (#{lease.repo}, #{lease.fencingToken}, #{lease.leaseId}, #{lease.paths}, #{lease.holder},
-            #{lease.requestId,jdbcType=VARCHAR}, 'held', #{lease.nowMs}, #{lease.nowMs} + #{lease.ttlSeconds} * 1000)
+            #{lease.requestId,jdbcType=VARCHAR}, 'held', #{lease.nowMs}, #{lease.nowMs} + #{lease.ttlSeconds} * 1000, #{lease.ttlSeconds})
     returning <include refid="columns"/>
-  </select>
-
-  <insert id="storeTtl">
-    insert into lease_ttl (lease_id, ttl_seconds)
-    values (#{leaseId}, #{ttlSeconds})
-        on conflict (lease_id) do update set ttl_seconds = excluded.ttl_seconds
-  </insert>
-
-  <select id="findTtl" resultType="java.lang.Integer">
-    select ttl_seconds from lease_ttl where lease_id = #{leaseId}
   </select>
 
   <!-- lease_path_held refuses a path that another lease holds: what was looked for before is kept here once more. -->
@@ -283,7 +273,8 @@
   <select id="renew" resultType="dev.agwp.server.lease.LeaseRow" affectData="true" flushCache="true">
     with <include refid="lock_of_call"/>
     update lease
-       set expires_at = now_ms + #{ttlSeconds} * 1000
+       set ttl_seconds = coalesce(#{ttlSeconds,jdbcType=INTEGER}, ttl_seconds),
+           expires_at = now_ms + coalesce(#{ttlSeconds,jdbcType=INTEGER}, ttl_seconds) * 1000
       from applied
     <include refid="held_by_caller"/>
        and state = 'held'

@@ -7,11 +7,11 @@
     relname in (
       'enqueue_request', 'job_deadline', 'job_sequence', 'sequence_member', 'job_step', 'job_child', 'orphaned_child', 'fair_cursor', 'key_claims',
       'gate', 'job_artifact', 'job_artifact_chunk', 'job_attempt_error', 'job_log_chunk', 'queue_history', 'reusable_result', 'job_rerun',
-      'access_token', 'attestation', 'attestation_fault', 'attestation_key', 'audit_cut', 'audit_event', 'audit_head', 'audit_pending',
-      'audit_pending_event_id_seq', 'audit_segment', 'audit_unsealed', 'had_archive', 'integration', 'integration_path', 'job', 'job_change',
+      'access_token', 'attestation', 'attestation_fault', 'attestation_key', 'audit_cut', 'audit_event', 'audit_head',
+      'audit_segment', 'had_archive', 'integration', 'integration_path', 'job', 'job_change',
       'job_count', 'job_count_now', 'job_dependency', 'job_ended', 'job_ended_change', 'job_ended_now', 'job_label', 'late_job', 'late_job_watch',
       'lease', 'lease_path', 'lease_repo', 'lease_ticket', 'lease_ticket_path', 'queue', 'queue_claims', 'removed_up_to', 'retention_turn',
-      'kept_key', 'lease_ttl', 'restore_guard', 'schedule', 'schema_history', 'unfenced_call', 'webhook', 'worker',
+      'kept_key', 'restore_guard', 'schedule', 'schema_history', 'unfenced_call', 'webhook', 'worker',
       'worker_toolchain')
   </sql>
 
@@ -119,7 +119,7 @@
     (select sequence, highest
        from (values (pg_get_serial_sequence('job', 'seq'), (select max(seq) from job)),
                     (pg_get_serial_sequence('lease_ticket', 'seq'), (select max(seq) from lease_ticket)),
-                    (pg_get_serial_sequence('audit_pending', 'event_id'), (select max(event_id) from audit_unsealed))) as numbered (sequence, highest)
+                    (pg_get_serial_sequence('audit_segment', 'event_id'), (select max(event_id) from audit_segment))) as numbered (sequence, highest)
       where case when has_sequence_privilege(sequence, 'select, usage')
                  then highest &gt; coalesce(pg_sequence_last_value(cast(sequence as regclass)), 0) end) as behind
   </sql>

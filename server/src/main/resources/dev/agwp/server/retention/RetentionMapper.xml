@@ -271,10 +271,6 @@
     returning fencing_token, lease_id, paths
   </select>
 
-  <delete id="removeLeaseTtls">
-    delete from lease_ttl where lease_id <include refid="dialect.is_among_names"/>
-  </delete>
-
   <delete id="removeLeasePaths">
     delete from lease_path
      where repo = #{repo}

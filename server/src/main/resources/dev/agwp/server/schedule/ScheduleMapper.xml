@@ -2,7 +2,7 @@
 <!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
 <mapper namespace="dev.agwp.server.schedule.ScheduleMapper">
 
-  <sql id="columns">name, cron, time_zone as stored_zone, queue, job, principal, missed_runs, paused, next_at, last_run_at, last_job_id</sql>
+  <sql id="columns">name, cron, time_zone, queue, job, principal, missed_runs, paused, next_at, last_run_at, last_job_id</sql>
 
   <select id="lock" resultType="dev.agwp.server.schedule.ScheduleRow">
     select <include refid="columns"/>
@@ -39,7 +39,7 @@
 
   <insert id="add">
     insert into schedule (name, cron, time_zone, queue, job, principal, missed_runs, paused, next_at, last_run_at, last_job_id)
-    values (#{row.name}, #{row.cron}, #{row.storedZone}, #{row.queue}, #{row.job}, #{row.principal}, #{row.missedRuns}, #{row.paused},
+    values (#{row.name}, #{row.cron}, #{row.timeZone}, #{row.queue}, #{row.job}, #{row.principal}, #{row.missedRuns}, #{row.paused},
             #{row.nextAt,jdbcType=BIGINT}, #{row.lastRunAt,jdbcType=BIGINT}, #{row.lastJobId,jdbcType=VARCHAR})
         on conflict (name) do nothing
   </insert>
@@ -47,7 +47,7 @@
   <update id="change">
     update schedule
        set cron = #{row.cron},
-           time_zone = #{row.storedZone},
+           time_zone = #{row.timeZone},
            queue = #{row.queue},
            job = #{row.job},
            principal = #{row.principal},

@@ -2,7 +2,6 @@ package dev.agwp.server.audit;
 
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.storage.Database;
-import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.spec.audit.Checkpoint;
 import dev.agwp.spec.audit.Event;
@@ -52,12 +51,6 @@ public final class ALog implements AutoCloseable {
       }
       return null;
     });
-    return this;
-  }
-
-  /** As a server before 1.7.0 does, which knows nothing of segments. */
-  ALog writeAsOlder(TestDatabase file) {
-    file.change("insert into audit_pending (created_at, preimage) values (1, " + AuditRows.sql(file, next().preimage()) + ")");
     return this;
   }
 

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
+import dev.agwp.server.testing.OldSchema;
 import dev.agwp.server.testing.TestDatabase;
-import org.flywaydb.core.Flyway;
 
 final class KeptKeyTest {
   private static final String KEY = "\"concurrency_key\": \"production\"";
@@ -75,10 +75,7 @@ final class KeptKeyTest {
 
   @EveryDatabase
   void upgrade_keeps_keys_unless_the_queue_opted_out(TestDatabase migrated) {
-    try (TestDatabase database = migrated.isPostgresql() ? TestDatabase.emptyPostgresql() : TestDatabase.emptySqlite()) {
-      Flyway.configure().dataSource(database.url(), null, null)
-          .locations("classpath:dev/agwp/server/storage/migrations/" + (database.isPostgresql() ? "postgresql" : "sqlite"))
-          .sqlMigrationPrefix("").sqlMigrationSeparator("_").table("schema_history").target("0049").load().migrate();
+    try (TestDatabase database = OldSchema.at("0049", migrated)) {
       database.change("insert into queue (name, created_at) values ('opted-out', 1), ('plain', 1), ('timeout', 1)");
       database.change("insert into queue_option values ('opted-out', null, false), ('timeout', 600, false)");
 

@@ -229,11 +229,10 @@ final class PostgresSetUpTest {
       database.change("create role " + role + " login connection limit 30; " + grants + "; create table of_an_upgrade (n int)");
       assertThat(warnings(url)).isEmpty();
 
-      database.change("revoke delete on late_job, audit_pending from " + role + "; revoke usage on audit_pending_event_id_seq from " + role
-          + "; alter table access_token enable row level security");
+      database.change("revoke delete on lease, audit_segment from " + role + "; alter table access_token enable row level security");
 
       assertThat(warnings(url)).hasSize(2).asString()
-          .contains("lacks rights to audit_pending, audit_pending_event_id_seq, late_job,", "row level security is on for access_token.");
+          .contains("lacks rights to audit_segment, lease,", "row level security is on for access_token.");
       try (Database opened = AgwpDatabase.openToRead(url)) {
         assertThat(opened.<Integer>read(tx -> tx.mapper(DatabaseMapper.class).freeConnections())).isLessThan(30);
       }
@@ -245,7 +244,7 @@ final class PostgresSetUpTest {
     String role = "r" + UUID.randomUUID().toString().replace("-", "");
     try (TestDatabase database = TestDatabase.postgresql()) {
       List<String> ours = database.rows("select relname from pg_class where relnamespace = cast('public' as regnamespace) "
-          + "and (relkind in ('r', 'v') or relname = 'audit_pending_event_id_seq') order by relname");
+          + "and relkind in ('r', 'v') order by relname");
       database.change("create role " + role + " login; create table invoice (n int); alter table invoice enable row level security");
 
       assertThat(warnings(database.url().replaceFirst("user=\\w+", "user=" + role)))

@@ -23,8 +23,8 @@ public final class AuditRows {
   public static List<Event> events(TestDatabase database) {
     // In one statement, or an event that is sealed in between would be seen twice or not at all.
     String waiting = database.isPostgresql()
-        ? "select 2, event_id, number, preimage from audit_unsealed cross join unnest(preimages) with ordinality as event (preimage, number)"
-        : "select 2, event_id, key, unhex(value) from audit_unsealed, json_each(preimages)";
+        ? "select 2, event_id, number, preimage from audit_segment cross join unnest(preimages) with ordinality as event (preimage, number)"
+        : "select 2, event_id, key, unhex(value) from audit_segment, json_each(preimages)";
     String sql = "select preimage from (select 1 as part, seq as place, 1 as number, preimage from audit_event union all " + waiting
         + ") as every_event order by part, place, number";
     try (Connection connection = database.connect(); Statement statement = connection.createStatement();
@@ -45,7 +45,7 @@ public final class AuditRows {
   }
 
   public static void awaitSealed(TestDatabase database) {
-    await().atMost(SEALED_WITHIN).until(() -> database.number("select count(*) from audit_unsealed") == 0);
+    await().atMost(SEALED_WITHIN).until(() -> database.number("select count(*) from audit_segment") == 0);
   }
 
   /** Takes away what keeps sealed events from being changed, as the owner of a database can. */

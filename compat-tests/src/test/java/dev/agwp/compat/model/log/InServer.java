@@ -63,7 +63,7 @@ record InServer(String url, Database database, Connection sql) {
       // No trigger keeps this connection from emptying the log.
       server.change("set session_replication_role = replica; create temporary table first_head as select * from audit_head");
       for (int i = 0; i < behaviours.length; i++) {
-        server.change("delete from audit_event; delete from audit_segment; delete from audit_pending; delete from audit_cut; "
+        server.change("delete from audit_event; delete from audit_segment; delete from audit_cut; "
             + "delete from audit_head; insert into audit_head select * from first_head");
         List<Step> steps = Step.all(behaviours[i]);
         Played played = arguments[0].equals("Sealing") ? new SealingInServer(server)

@@ -43,7 +43,7 @@ final class LogInServerTest {
 
   private static Behaviours behaviours(String model, String... constants) {
     return new Behaviours(Tlc.behaviours(model + "Behaviours", model + "Behaviours", BEHAVIOURS, STEPS_MAX, constants), null)
-        .withNews((before, step) -> List.of(step.by().equals("old"), step.on(), model.equals("Cut") && step.of() > 1));
+        .withNews((before, step) -> List.of(step.on(), model.equals("Cut") && step.of() > 1));
   }
 
   @Test
@@ -58,15 +58,13 @@ final class LogInServerTest {
 
   @Test
   void what_is_played_has_every_way_to_be_overtaken() {
-    assertThat(sealing.outcomes()).contains("commit -> took over", "seal -> sealed", "seal -> a row is gone", "seal -> stale head",
-        "seal -> sealed before", "is broken off -> ", "dies -> ");
+    assertThat(sealing.outcomes()).contains("seal -> sealed", "seal -> stale head", "seal -> sealed before", "is broken off -> ", "dies -> ");
     assertThat(cut.outcomes()).contains("note cut -> noted", "note cut -> behind", "note cut -> there", "end -> gap", "dies -> kept",
         "to the cut -> reading", "reading -> missing", "missing -> to the cut", "reading -> intact");
   }
 
   @ParameterizedTest
-  @CsvSource({"Sealing, ChecksHead, events sealed", "Sealing, CountsDropped, events sealed", "Sealing, TakesOver, unsealed",
-      "Cut, OnlyForward, what it does next", "Cut, LooksAgain, what verify does next"})
+  @CsvSource({"Sealing, ChecksHead, events sealed", "Cut, OnlyForward, what it does next", "Cut, LooksAgain, what verify does next"})
   void the_server_does_not_do_what_a_model_without_a_guard_says(String model, String guard, String differing) {
     Behaviours unguarded = behaviours(model, guard + " = FALSE");
 
@@ -86,7 +84,6 @@ final class LogInServerTest {
     return Stream.of(
         Arguments.of("Cut", new Patch(AUDIT + "AuditMapper.xml", "where audit_cut.seq &lt; excluded.seq", ""), "note cut \\d -> (behind|there)"),
         Arguments.of("Cut", new Patch(AUDIT + "VerifyLog.java", "cut().seq() <= seq", "cut().seq() >= 0"), "missing.* -> to the cut"),
-        Arguments.of("Cut", new Patch("dev/agwp/server/retention/CutLog.java", "file.lines() > 0", "file.lines() < 0"), "keep"),
-        Arguments.of("Sealing", new Patch(AUDIT + "Sequencer.java", "!= eventIds.length", "< 0"), "seal -> a row is gone"));
+        Arguments.of("Cut", new Patch("dev/agwp/server/retention/CutLog.java", "file.lines() > 0", "file.lines() < 0"), "keep"));
   }
 }

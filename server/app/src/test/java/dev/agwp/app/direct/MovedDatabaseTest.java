@@ -41,7 +41,7 @@ final class MovedDatabaseTest {
 
       assertThat(here("restored", "--db", database.url()).out()).contains("2 jobs");
 
-      assertThat(database.number("select last_value from audit_pending_event_id_seq")).isGreaterThan(5_000_000_000_000L);
+      assertThat(database.number("select last_value from audit_segment_event_id_seq")).isGreaterThan(5_000_000_000_000L);
       assertThat(database.number("select last_value from lease_ticket_seq_seq")).isEqualTo(7);
       Api moved = database.serve();
       String newest = moved.aQueuedJob();

@@ -49,7 +49,7 @@ final class FrozenSequencerTest {
   }
 
   private static boolean freezesWhileItSeals(Running server, TestDatabase database, ALog log) throws IOException, InterruptedException {
-    if (database.number("select count(*) from audit_unsealed") == 0) {
+    if (database.number("select count(*) from audit_segment") == 0) {
       log.database().inTransaction(tx -> {
         IntStream.range(0, EVENTS).forEach(i -> AuditLog.add(tx, Event.of(EventKind.QUEUE_UPDATED, 1)));
         return null;

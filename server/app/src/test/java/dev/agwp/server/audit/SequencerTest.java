@@ -114,7 +114,7 @@ final class SequencerTest {
         return null;
       });
 
-      while (file.number("select count(*) from audit_unsealed") > 0) {
+      while (file.number("select count(*) from audit_segment") > 0) {
         CompletableFuture.allOf(CompletableFuture.runAsync(one::seal), CompletableFuture.runAsync(other::seal)).join();
       }
 
@@ -134,34 +134,7 @@ final class SequencerTest {
           .isInstanceOf(Sequencer.Overtaken.class);
 
       assertThat(file.rows("select seq from audit_event")).isEqualTo(sealed);
-      assertThat(file.number("select count(*) from audit_unsealed")).isEqualTo(1);
-      assertThat(log.seal().verify()).isEqualTo(new VerifyLog.Verdict(3, null, null));
-    }
-  }
-
-  @EveryDatabase
-  void what_servers_of_both_ages_leave_is_in_one_order_to_either(TestDatabase file) {
-    try (ALog log = new ALog(file)) {
-      log.writeAsOlder(file).write(1).writeTogether(3).write(1).writeAsOlder(file);
-      assertThat(file.number("select count(*) from audit_pending")).as("all that an older server seals").isEqualTo(7);
-      assertThat(jobs(file)).containsExactly("j1", "j2", "j3", "j4", "j5", "j6", "j7");
-
-      log.writeTogether(2).seal();
-
-      assertThat(jobs(file)).containsExactly("j1", "j2", "j3", "j4", "j5", "j6", "j7", "j8", "j9");
-      assertThat(log.verify()).isEqualTo(new VerifyLog.Verdict(9, null, null));
-    }
-  }
-
-  @EveryDatabase
-  void events_that_an_older_server_has_taken_over_are_not_sealed_twice(TestDatabase file) {
-    try (ALog log = new ALog(file).writeTogether(2)) {
-      Sequencer.Seals read = log.database().read(tx -> Sequencer.Seals.of(AuditMapper.of(tx).head(), AuditMapper.of(tx).pending(10), 1));
-      log.writeAsOlder(file);
-
-      assertThatThrownBy(() -> log.database().inTransaction(read::write)).isInstanceOf(Sequencer.Overtaken.class);
-
-      assertThat(file.number("select count(*) from audit_event")).isZero();
+      assertThat(file.number("select count(*) from audit_segment")).isEqualTo(1);
       assertThat(log.seal().verify()).isEqualTo(new VerifyLog.Verdict(3, null, null));
     }
   }
@@ -197,7 +170,7 @@ final class SequencerTest {
     try (TestDatabase file = TestDatabase.postgresql(); ALog log = new ALog(file);
         Connection slow = file.connect(); Statement statement = slow.createStatement()) {
       slow.setAutoCommit(false);
-      statement.execute("insert into audit_pending (created_at, preimage) values (1, " + AuditRows.sql(file, anEvent().preimage()) + ")");
+      statement.execute("insert into audit_segment (created_at, preimages) values (1, array[" + AuditRows.sql(file, anEvent().preimage()) + "])");
 
       log.write(2).seal();
       assertThat(log.verify().events()).isEqualTo(2);
@@ -269,7 +242,7 @@ final class SequencerTest {
     api.server().close();
 
     await().until(() -> database.number("select count(*) from audit_event") == 1);
-    assertThat(database.number("select count(*) from audit_unsealed")).isZero();
+    assertThat(database.number("select count(*) from audit_segment")).isZero();
   }
 
   @EveryDatabase
@@ -310,10 +283,6 @@ final class SequencerTest {
       file.change("update audit_cut set checkpoint = '" + checkpoint + "'");
       assertThat(log.verify()).isEqualTo(new VerifyLog.Verdict(3, null, null));
     }
-  }
-
-  private static List<String> jobs(TestDatabase file) {
-    return AuditRows.events(file).stream().map(event -> event.text(Event.Field.JOB_ID)).toList();
   }
 
   private static Event anEvent() {

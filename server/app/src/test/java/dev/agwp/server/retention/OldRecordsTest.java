@@ -99,7 +99,6 @@ final class OldRecordsTest {
 
     await().until(() -> database.number("select count(*) from lease") == 1);
     assertThat(database.rows("select path from lease_path")).containsExactly("a");
-    assertThat(database.rows("select lease_id from lease_ttl")).containsExactlyInAnyOrderElementsOf(database.rows("select lease_id from lease"));
     assertThat(leases.renew(ranOut).json().get("reason").asText()).isEqualTo("removed");
     assertThat(leases.integrate(released, A).json().get("reason").asText()).isIn("not_holder", "stale_fencing_token");
     assertThat(leases.integrate(held, A).status()).isEqualTo(201);

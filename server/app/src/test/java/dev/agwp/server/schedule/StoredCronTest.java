@@ -10,7 +10,6 @@ import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import java.time.Duration;
 
-/** An older replica parses the stored cron expression only if the stored time zone is an exact IANA name. */
 final class StoredCronTest {
   private static final String JOB = "\"job\": {\"queue\": \"q\"}";
 
@@ -28,13 +27,12 @@ final class StoredCronTest {
   }
 
   @EveryDatabase
-  void relative_days_run_even_if_an_earlier_release_marked_their_zone(TestDatabase database) {
+  void relative_days_run_in_their_zone(TestDatabase database) {
     Api api = database.serve();
     JsonNode created = set(api, "s", "\"cron\": \"0 0 L 2 *\"", "\"time_zone\": \"Europe/Berlin\"", JOB).ok();
     assertThat(created.get("cron").asText()).isEqualTo("0 0 L 2 *");
     assertThat(created.get("time_zone").asText()).isEqualTo("Europe/Berlin");
     assertThat(database.rows("select time_zone from schedule")).containsExactly("Europe/Berlin");
-    database.change("update schedule set time_zone = 'Europe/Berlin (needs AGWP 1.9)'");
 
     comesNow(database, Duration.ZERO);
 

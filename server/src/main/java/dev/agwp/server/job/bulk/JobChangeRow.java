@@ -21,11 +21,6 @@ public record JobChangeRow(
     return Json.readStored(request, ChangeJobsRequest.class);
   }
 
-  /** Older replicas would ignore the filter {@code type} and change the jobs of every type, so they must not see such an operation as running. */
-  public String storedState() {
-    return state.equals(RUNNING) && asked().getType() != null ? "running_by_type" : state;
-  }
-
   boolean isDryRun() {
     return Boolean.TRUE.equals(asked().getDryRun());
   }

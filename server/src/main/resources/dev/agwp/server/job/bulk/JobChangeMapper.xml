@@ -2,17 +2,13 @@
 <!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
 <mapper namespace="dev.agwp.server.job.bulk.JobChangeMapper">
 
-  <!-- See JobChangeRow.storedState. -->
-  <sql id="is_running">state in ('running', 'running_by_type')</sql>
-
   <sql id="columns">
-    job_change_id, case when <include refid="is_running"/> then 'running' else state end as state, request, principal, request_id, before_seq, found,
-    changed, refused, created_at, finished_at
+    job_change_id, state, request, principal, request_id, before_seq, found, changed, refused, created_at, finished_at
   </sql>
 
   <insert id="add">
     insert into job_change (job_change_id, state, request, principal, request_id, before_seq, found, changed, refused, created_at, finished_at)
-    values (#{row.jobChangeId}, #{row.storedState}, #{row.request}, #{row.principal}, #{row.requestId,jdbcType=VARCHAR}, #{row.beforeSeq},
+    values (#{row.jobChangeId}, #{row.state}, #{row.request}, #{row.principal}, #{row.requestId,jdbcType=VARCHAR}, #{row.beforeSeq},
             #{row.found}, #{row.changed}, #{row.refused}, #{row.createdAt}, null)
         on conflict (principal, request_id) where request_id is not null do nothing
   </insert>
@@ -34,7 +30,7 @@
   <select id="next" resultType="dev.agwp.server.job.bulk.JobChangeRow" affectData="true" flushCache="true">
     select <include refid="columns"/>
       from job_change
-     where <include refid="is_running"/>
+     where state = 'running'
        and not (job_change_id <include refid="dialect.is_among_names"/>)
     <if test="onlyId != null">
        and job_change_id = #{onlyId}
@@ -46,7 +42,7 @@
 
   <update id="update">
     update job_change
-       set state = #{row.storedState},
+       set state = #{row.state},
            before_seq = #{row.beforeSeq},
            found = #{row.found},
            changed = #{row.changed},
@@ -60,7 +56,7 @@
        set state = 'stopped',
            finished_at = <include refid="dialect.now_ms"/>
      where job_change_id = #{jobChangeId}
-       and <include refid="is_running"/>
+       and state = 'running'
   </update>
 
   <delete id="forgetEndedBefore">
