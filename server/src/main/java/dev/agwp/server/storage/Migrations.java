@@ -32,7 +32,7 @@ import org.flywaydb.database.postgresql.PostgreSQLConfigurationExtension;
 /** Brings the schema up to date as the server starts; replicas that start at once take turns. */
 public final class Migrations {
   /** The last file of each folder. */
-  static final String NEWEST = "0056";
+  static final String NEWEST = "0057";
   /** What there is of an SQLite file without tables. */
   private static final long ONE_PAGE = 4_096;
   private static final String FOLDER = "dev/agwp/server/storage/migrations/";

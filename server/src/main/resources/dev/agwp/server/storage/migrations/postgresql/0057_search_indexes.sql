@@ -1,0 +1,1 @@
+-- Indexes for searching by type and by the end of a job's ID.
