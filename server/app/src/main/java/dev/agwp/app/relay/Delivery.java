@@ -7,27 +7,40 @@ import dev.agwp.sdk.Call;
 import dev.agwp.sdk.model.EnqueueJobsResponse;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.spec.text.DisplayText;
+import jakarta.annotation.Nullable;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Enqueues some outbox rows in order, and records which were sent and which are invalid. */
+/** Enqueues some outbox rows in order, and records which were sent, which are invalid, and which wait for a halted sequence. */
 final class Delivery {
   private static final Set<String> ROW_ERRORS = Set.of("invalid_argument", "payload_too_large", "already_exists", "failed_precondition");
   private static final int MAX_BATCH_BYTES = 1024 * 1024;
 
   private final AgwpClient api;
   private final Set<String> knownFields;
+  private final Map<OutboxRow, RowSequence> sequences;
+  private final Set<String> haltedIds;
   private final List<OutboxRow> sent = new ArrayList<>();
   private final Map<OutboxRow, String> errors = new LinkedHashMap<>();
+  private final Map<OutboxRow, RowSequence> halting = new LinkedHashMap<>();
+  private final Map<String, List<OutboxRow>> waiting = new LinkedHashMap<>();
+  private final Map<OutboxRow, String> superseding = new LinkedHashMap<>();
 
   private record Entry(OutboxRow row, ObjectNode request) {}
 
-  Delivery(AgwpClient api, Set<String> knownFields) {
+  /**
+   * @param sequences of the rows that have one
+   * @param haltedIds the sequences that are already halted
+   */
+  Delivery(AgwpClient api, Set<String> knownFields, Map<OutboxRow, RowSequence> sequences, Set<String> haltedIds) {
     this.api = api;
     this.knownFields = knownFields;
+    this.sequences = sequences;
+    this.haltedIds = new HashSet<>(haltedIds);
   }
 
   List<OutboxRow> sent() {
@@ -36,6 +49,21 @@ final class Delivery {
 
   Map<OutboxRow, String> errors() {
     return errors;
+  }
+
+  /** The invalid rows that halt their sequence. */
+  Map<OutboxRow, RowSequence> halting() {
+    return halting;
+  }
+
+  /** The rows that were held back, by the ID of their halted sequence. */
+  Map<String, List<OutboxRow>> waiting() {
+    return waiting;
+  }
+
+  /** The sent rows that ended a halt, with the ID of their sequence. */
+  Map<OutboxRow, String> superseding() {
+    return superseding;
   }
 
   /** @throws AgwpException for a failure that is not the fault of a row. The results until then remain valid. */
@@ -47,7 +75,13 @@ final class Delivery {
       try {
         job = new Entry(row, row.toRequest(knownFields));
       } catch (IllegalArgumentException invalid) {
-        errors.put(row, DisplayText.printable(String.valueOf(invalid.getMessage())));
+        // The row must not halt its own predecessors.
+        if (sequences.containsKey(row)) {
+          flush(batch);
+        }
+        if (!holdBack(row)) {
+          reject(row, invalid, true);
+        }
         continue;
       }
       // Names refer to other jobs of a batch, and a row must not depend on how the relay groups rows.
@@ -66,9 +100,24 @@ final class Delivery {
   }
 
   private void flush(List<Entry> batch) {
-    if (!batch.isEmpty()) {
-      enqueue(batch);
-      batch.clear();
+    enqueueUnlessHalted(batch);
+    batch.clear();
+  }
+
+  private void enqueueUnlessHalted(List<Entry> jobs) {
+    List<Entry> ready = new ArrayList<>();
+    for (Entry job : jobs) {
+      if (!holdBack(job.row())) {
+        ready.add(job);
+        // This row supersedes a halted sequence, and its result decides whether later rows wait.
+        if (haltedSequence(job.row()) != null) {
+          enqueue(ready);
+          ready.clear();
+        }
+      }
+    }
+    if (!ready.isEmpty()) {
+      enqueue(ready);
     }
   }
 
@@ -76,19 +125,53 @@ final class Delivery {
   private void enqueue(List<Entry> jobs) {
     try {
       post(jobs);
-      jobs.forEach(job -> sent.add(job.row()));
+      jobs.forEach(job -> accept(job.row()));
     } catch (AgwpException failed) {
       if (!isRowError(failed)) {
         throw failed;
       } else if (jobs.size() > 1) {
-        enqueue(jobs.subList(0, jobs.size() / 2));
-        enqueue(jobs.subList(jobs.size() / 2, jobs.size()));
+        enqueueUnlessHalted(jobs.subList(0, jobs.size() / 2));
+        enqueueUnlessHalted(jobs.subList(jobs.size() / 2, jobs.size()));
       } else if ("removed".equals(failed.reason())) {
         // The job was created, and retention has deleted it since.
-        sent.add(jobs.get(0).row());
+        accept(jobs.get(0).row());
       } else {
-        errors.put(jobs.get(0).row(), DisplayText.printable(String.valueOf(failed.getMessage())));
+        // A row with an outdated sequence_version leaves no gap, because its sequence has newer work.
+        reject(jobs.get(0).row(), failed, !"superseded".equals(failed.reason()));
       }
+    }
+  }
+
+  private @Nullable RowSequence haltedSequence(OutboxRow row) {
+    RowSequence sequence = sequences.get(row);
+    return sequence != null && haltedIds.contains(sequence.id()) ? sequence : null;
+  }
+
+  /** Records the row as waiting and returns true, if a halt applies to it. */
+  private boolean holdBack(OutboxRow row) {
+    RowSequence halted = haltedSequence(row);
+    if (halted == null || halted.supersedes()) {
+      return false;
+    }
+    waiting.computeIfAbsent(halted.id(), id -> new ArrayList<>()).add(row);
+    return true;
+  }
+
+  private void accept(OutboxRow row) {
+    sent.add(row);
+    RowSequence halted = haltedSequence(row);
+    if (halted != null) {
+      haltedIds.remove(halted.id());
+      superseding.put(row, halted.id());
+    }
+  }
+
+  private void reject(OutboxRow row, RuntimeException cause, boolean leavesGap) {
+    errors.put(row, DisplayText.printable(String.valueOf(cause.getMessage())));
+    RowSequence sequence = sequences.get(row);
+    if (leavesGap && sequence != null && sequence.haltsOnFailure()) {
+      haltedIds.add(sequence.id());
+      halting.put(row, sequence);
     }
   }
 

@@ -1,8 +1,12 @@
 package dev.agwp.app.relay;
 
+import dev.agwp.cli.client.Json;
 import dev.agwp.server.storage.DatabaseKind;
+import jakarta.annotation.Nullable;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.sql.Connection;
@@ -13,7 +17,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
+import java.util.stream.Stream;
 
 /**
  * One connection to the table {@code agwp_outbox} of an application.
@@ -53,8 +59,8 @@ final class Outbox implements AutoCloseable {
       take.setInt(3, BATCH_BYTES);
       try (ResultSet found = take.executeQuery()) {
         while (found.next()) {
-          rows.add(new OutboxRow(found.getObject("id"), found.getString("id"), found.getLong("bytes"), found.getBytes("request"),
-              Charset.forName(found.getString("encoding")), found.getDouble("age_seconds")));
+          rows.add(new OutboxRow(found.getLong("position"), found.getObject("id"), found.getString("id"), found.getLong("bytes"),
+              found.getBytes("request"), Charset.forName(found.getString("encoding")), found.getDouble("age_seconds")));
         }
       }
     }
@@ -73,24 +79,81 @@ final class Outbox implements AutoCloseable {
     }
   }
 
-  /** Deletes the sent rows, and stores the errors of the rejected rows. */
-  void settle(List<OutboxRow> sent, Map<OutboxRow, String> errors) throws SQLException {
-    if (!sent.isEmpty()) {
-      String placeholders = String.join(", ", Collections.nCopies(sent.size(), "?"));
-      try (PreparedStatement delete = connection.prepareStatement(statements.getProperty("delete").formatted(placeholders))) {
-        for (int i = 0; i < sent.size(); i++) {
-          delete.setObject(i + 1, sent.get(i).key());
-        }
-        delete.executeUpdate();
+  /** Returns whether {@link #take} would still start with exactly these rows. */
+  boolean startsWith(List<OutboxRow> rows) throws SQLException {
+    return query("firstPositions", rows.size()).equals(rows.stream().map(row -> Long.toString(row.position())).toList());
+  }
+
+  /** Returns the row's sequence, or null if it has none. A request that is too large to load is read in parts. */
+  @Nullable
+  RowSequence sequenceOf(OutboxRow row) throws SQLException {
+    InputStream request = row.request() == null ? new LargeRequest(row) : new ByteArrayInputStream(row.request());
+    try {
+      return RowSequence.read(new InputStreamReader(request, row.encoding()));
+    } catch (IOException failed) {
+      throw new SQLException(failed.getMessage(), failed);
+    }
+  }
+
+  void delete(List<OutboxRow> rows) throws SQLException {
+    updateRows("delete", List.of(), rows);
+  }
+
+  /** Stores the error in those rows that have none yet. */
+  void setAside(List<OutboxRow> rows, String error) throws SQLException {
+    updateRows("setAside", List.of(error), rows);
+  }
+
+  /** Returns the distinct tags of all errors. {@link Halts} defines tags. */
+  List<String> allTags() throws SQLException {
+    return query("allTags");
+  }
+
+  /** Returns those tags with which some error starts. */
+  List<String> findTags(List<String> tags) throws SQLException {
+    return query("findTags", Json.tree(tags).toString());
+  }
+
+  /** Makes the rows with these tags unsent again. */
+  void clearErrors(List<String> tags) throws SQLException {
+    if (!tags.isEmpty()) {
+      update(statements.getProperty("clearErrors"), List.of(Json.tree(tags).toString()));
+    }
+  }
+
+  /** Replaces these tags in all rows that precede {@code before}. */
+  void replaceTags(List<String> tags, OutboxRow before, String replacement) throws SQLException {
+    update(statements.getProperty("replaceTags"), List.of(replacement, Json.tree(tags).toString(), before.position()));
+  }
+
+  private void updateRows(String name, List<Object> firstParameters, List<OutboxRow> rows) throws SQLException {
+    if (!rows.isEmpty()) {
+      update(statements.getProperty(name).formatted(String.join(", ", Collections.nCopies(rows.size(), "?"))),
+          Stream.concat(firstParameters.stream(), rows.stream().map(OutboxRow::key)).toList());
+    }
+  }
+
+  private void update(String sql, List<Object> parameters) throws SQLException {
+    try (PreparedStatement update = connection.prepareStatement(sql)) {
+      bind(update, parameters).executeUpdate();
+    }
+  }
+
+  private List<String> query(String name, Object... parameters) throws SQLException {
+    List<String> values = new ArrayList<>();
+    try (PreparedStatement query = prepare(name); ResultSet found = bind(query, List.of(parameters)).executeQuery()) {
+      while (found.next()) {
+        values.add(found.getString(1));
       }
     }
-    for (Map.Entry<OutboxRow, String> error : errors.entrySet()) {
-      try (PreparedStatement setAside = prepare("setAside")) {
-        setAside.setString(1, error.getValue());
-        setAside.setObject(2, error.getKey().key());
-        setAside.executeUpdate();
-      }
+    return values;
+  }
+
+  private static PreparedStatement bind(PreparedStatement statement, List<Object> parameters) throws SQLException {
+    for (int i = 0; i < parameters.size(); i++) {
+      statement.setObject(i + 1, parameters.get(i));
     }
+    return statement;
   }
 
   private PreparedStatement prepare(String name) throws SQLException {
@@ -100,5 +163,39 @@ final class Outbox implements AutoCloseable {
   @Override
   public void close() throws SQLException {
     connection.close();
+  }
+
+  /** Streams a row's request, with one part in memory at a time. */
+  private final class LargeRequest extends InputStream {
+    private final OutboxRow row;
+    private InputStream part = InputStream.nullInputStream();
+    private int offset;
+
+    LargeRequest(OutboxRow row) {
+      this.row = row;
+    }
+
+    @Override
+    public int read() throws IOException {
+      return currentPart().read();
+    }
+
+    @Override
+    public int read(byte[] buffer, int from, int length) throws IOException {
+      return currentPart().read(buffer, from, length);
+    }
+
+    private InputStream currentPart() throws IOException {
+      if (part.available() == 0 && offset < row.bytes()) {
+        List<Object> parameters = List.of(offset + 1, OutboxRow.MAX_REQUEST_BYTES, row.key());
+        try (PreparedStatement query = prepare("requestPart"); ResultSet found = bind(query, parameters).executeQuery()) {
+          part = new ByteArrayInputStream(Objects.requireNonNullElse(found.next() ? found.getBytes(1) : null, new byte[0]));
+          offset += OutboxRow.MAX_REQUEST_BYTES;
+        } catch (SQLException failed) {
+          throw new IOException(failed.getMessage(), failed);
+        }
+      }
+      return part;
+    }
   }
 }

@@ -28,7 +28,7 @@ import java.util.Set;
  * @param ageSeconds how long ago the row was inserted, by the database's clock
  */
 @SuppressWarnings("ArrayRecordComponent") // A row only needs to equal itself.
-record OutboxRow(Object key, String id, long bytes, @Nullable byte[] request, Charset encoding, double ageSeconds) {
+record OutboxRow(long position, Object key, String id, long bytes, @Nullable byte[] request, Charset encoding, double ageSeconds) {
   static final int MAX_REQUEST_BYTES = BodyLimit.BYTES_MAX;
 
   /**

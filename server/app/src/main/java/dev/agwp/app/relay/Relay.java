@@ -4,9 +4,12 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.agwp.cli.client.CallFailed;
 import dev.agwp.cli.client.Server;
+import dev.agwp.server.problem.Quoted;
 import dev.agwp.spec.Contract;
+import dev.agwp.spec.text.DisplayText;
 import java.io.PrintWriter;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +19,9 @@ final class Relay {
   /** Polling works through poolers, and unlike NOTIFY it adds no lock to the application's commits. */
   private static final long POLL_INTERVAL_MS = 50;
   private static final long RETRY_INTERVAL_MS = 1_000;
+  private static final long MIN_HALT_CHECK_INTERVAL_NANOS = 1_000_000_000;
+  /** Limits the check of all halts to 5 % of the relay's time, however many rows wait. */
+  private static final long HALT_CHECK_INTERVAL_FACTOR = 20;
 
   private final String source;
   private final Server server;
@@ -23,6 +29,7 @@ final class Relay {
   private final PrintWriter log;
   private final Set<String> knownFields =
       Contract.load().schema("EnqueueJobRequest").path("properties").propertyStream().map(Map.Entry::getKey).collect(toSet());
+  private long nextHaltCheckNanos = System.nanoTime();
 
   Relay(String source, Server server, RelayMetrics metrics, PrintWriter log) {
     this.source = source;
@@ -38,6 +45,7 @@ final class Relay {
       while (more) {
         more = sendBatch(outbox);
       }
+      checkHalts(new Halts(outbox));
     }
   }
 
@@ -71,9 +79,25 @@ final class Relay {
 
   /** Returns false if the outbox was empty. */
   private boolean sendBatch(Outbox outbox) throws SQLException {
+    Halts halts = new Halts(outbox);
+    if (System.nanoTime() - nextHaltCheckNanos >= 0) {
+      checkHalts(halts);
+    }
     List<OutboxRow> rows = outbox.take();
     metrics.read(rows);
-    Delivery delivery = new Delivery(server.api(), knownFields);
+    Map<OutboxRow, RowSequence> sequences = new HashMap<>();
+    for (OutboxRow row : rows) {
+      RowSequence sequence = outbox.sequenceOf(row);
+      if (sequence != null) {
+        sequences.put(row, sequence);
+      }
+    }
+    Set<String> halted = sequences.isEmpty() ? Set.of() : halts.check(sequences.values().stream().map(RowSequence::id).collect(toSet()));
+    // Rows that were corrected or released since the batch was read must be sent first.
+    if (!sequences.isEmpty() && !outbox.startsWith(rows)) {
+      return true;
+    }
+    Delivery delivery = new Delivery(server.api(), knownFields, sequences, halted);
     try {
       // Request IDs make a second delivery harmless, so a failure needs no warning that the jobs may be stored.
       return server.readOnly(() -> {
@@ -81,9 +105,25 @@ final class Relay {
         return !rows.isEmpty();
       });
     } finally {
-      outbox.settle(delivery.sent(), delivery.errors());
+      halts.settle(delivery);
       metrics.settled(delivery);
-      delivery.errors().forEach((row, error) -> log.println("Row " + row.id() + " is set aside: " + error));
+      report(delivery);
     }
+  }
+
+  private void checkHalts(Halts halts) throws SQLException {
+    long start = System.nanoTime();
+    int halted = halts.checkAll();
+    nextHaltCheckNanos = start + Math.max(MIN_HALT_CHECK_INTERVAL_NANOS, HALT_CHECK_INTERVAL_FACTOR * (System.nanoTime() - start));
+    if (halted != metrics.haltedSequences()) {
+      log.println("Halted sequences: " + halted + "." + (halted == 0 ? "" : " Correct or delete the rows whose error starts with \"halting\"."));
+    }
+    metrics.haltedSequences(halted);
+  }
+
+  private void report(Delivery delivery) {
+    delivery.errors().forEach((row, error) -> log.println("Row " + row.id() + " is set aside: " + error));
+    delivery.halting().forEach((row, sequence) -> log.println(DisplayText.printable(
+        "Row " + row.id() + " halts the sequence " + Quoted.bare(sequence.key()) + " of the queue " + Quoted.bare(sequence.queue()) + ".")));
   }
 }

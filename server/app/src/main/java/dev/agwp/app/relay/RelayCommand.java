@@ -20,7 +20,9 @@ public final class RelayCommand extends RemoteCommand {
           + "the environment variable AGWP_RELAY_SOURCE.")
   private String source = "";
 
-  @Option(names = "--once", description = "Exit when the outbox is empty or a call fails, and with 1 if a row was set aside (default: keep running).")
+  @Option(names = "--once",
+      description = "Exit when no row is left to send or a call fails, and with 1 if a row was set aside or a sequence is halted "
+          + "(default: keep running).")
   private boolean once;
 
   @Option(names = "--metrics-port", paramLabel = "PORT", description = "Serve Prometheus metrics at /metrics on this port (default: none).")
@@ -49,7 +51,7 @@ public final class RelayCommand extends RemoteCommand {
       if (once) {
         relay.runUntilEmpty();
         out().println("Rows enqueued: " + metrics.sentRows() + ". Rows set aside: " + metrics.rejectedRows() + ".");
-        return metrics.rejectedRows() == 0 ? DONE : NOT_DONE;
+        return metrics.rejectedRows() == 0 && metrics.haltedSequences() == 0 ? DONE : NOT_DONE;
       }
       out().println("Relaying from " + DatabaseKind.describe(source) + " to " + server.base() + ".");
       relay.runUntilInterrupted();

@@ -21,11 +21,13 @@ final class RelayMetrics {
       Counter.builder("agwp.relay.rows.rejected").description("Outbox rows that this relay has set aside with an error").register(registry);
   /** Every row that was committed before this time has been handled. */
   private volatile long caughtUpNanos = System.nanoTime();
+  private volatile int haltedSequences;
 
   RelayMetrics() {
     // Computed when it is read, so that it also grows while the relay is stuck or cannot read the outbox.
     Gauge.builder("agwp.relay.lag.seconds", () -> (System.nanoTime() - caughtUpNanos) / NANOS_PER_SECOND)
         .description("Age of the oldest unsent row, or the time since the outbox was last found empty").register(registry);
+    Gauge.builder("agwp.relay.halted.sequences", () -> haltedSequences).description("Sequences that an invalid outbox row halts").register(registry);
   }
 
   void read(List<OutboxRow> unsent) {
@@ -35,6 +37,14 @@ final class RelayMetrics {
   void settled(Delivery delivery) {
     sent.increment(delivery.sent().size());
     rejected.increment(delivery.errors().size());
+  }
+
+  void haltedSequences(int count) {
+    haltedSequences = count;
+  }
+
+  int haltedSequences() {
+    return haltedSequences;
   }
 
   long sentRows() {

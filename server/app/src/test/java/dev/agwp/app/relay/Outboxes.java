@@ -15,10 +15,14 @@ final class Outboxes {
   private Outboxes() {}
 
   static TestDatabase ofSameKindAs(TestDatabase database) throws IOException {
-    List<String> tables = Pattern.compile("(?s)create table agwp_outbox .*?\\);\n(create index[^\n]*)?")
+    List<String> tables = Pattern.compile("(?s)create table agwp_outbox .*?\\);\n(create index[^\n]*\n)*")
         .matcher(Files.readString(Checkout.path("server/docs/outbox.md"))).results().map(match -> match.group()).toList();
     TestDatabase application = database.empty();
-    application.change(tables.get(database.isPostgresql() ? 1 : 0));
+    for (String statement : tables.get(database.isPostgresql() ? 1 : 0).strip().split(";", -1)) {
+      if (!statement.isEmpty()) {
+        application.change(statement);
+      }
+    }
     return application;
   }
 
