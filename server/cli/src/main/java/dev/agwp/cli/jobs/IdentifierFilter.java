@@ -6,7 +6,7 @@ import dev.agwp.sdk.Queries.ListJobsQuery;
 import dev.agwp.sdk.nullness.Nullable;
 import picocli.CommandLine.Option;
 
-/** The filters of listings by name, key and ID. Bulk operations do not have them. */
+/** The filters of listings by name, key, ID and halt. Bulk operations do not have them. */
 final class IdentifierFilter {
   @Option(names = "--name", paramLabel = "NAME", description = "Only jobs with this name, such as a check's.")
   private @Nullable String name;
@@ -23,6 +23,9 @@ final class IdentifierFilter {
   @Option(names = "--sequence-key", paramLabel = "KEY", description = "Only jobs with this sequence key.")
   private @Nullable String sequenceKey;
 
+  @Option(names = "--halting", description = "Only dead or failed jobs that halt their sequence.")
+  private boolean halting;
+
   @Option(names = "--id", paramLabel = "END", description = "Only jobs whose ID ends with this string, as the dashboard shows it.")
   private @Nullable String idSuffix;
 
@@ -31,6 +34,6 @@ final class IdentifierFilter {
 
   ListJobsQuery addTo(ListJobsQuery query, Server server) {
     return query.name(name).nameContains(namePart).uniqueKey(uniqueKey).concurrencyKey(concurrencyKey).sequenceKey(sequenceKey).idSuffix(idSuffix)
-        .parentId(parentId == null ? null : ShortIds.job(server, parentId));
+        .haltsSequence(halting ? true : null).parentId(parentId == null ? null : ShortIds.job(server, parentId));
   }
 }

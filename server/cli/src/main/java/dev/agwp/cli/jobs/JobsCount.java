@@ -50,7 +50,7 @@ final class JobsCount extends Listing<JobGroup> {
         .labels(jobs.getLabels()).worker(jobs.getWorker()).outcome(jobs.getOutcome()).errorReason(jobs.getErrorReason()).text(jobs.getText())
         .createdAfter(jobs.getCreatedAfter()).createdBefore(jobs.getCreatedBefore()).name(jobs.getName()).nameContains(jobs.getNameContains())
         .uniqueKey(jobs.getUniqueKey()).concurrencyKey(jobs.getConcurrencyKey()).sequenceKey(jobs.getSequenceKey()).idSuffix(jobs.getIdSuffix())
-        .parentId(jobs.getParentId());
+        .parentId(jobs.getParentId()).haltsSequence(jobs.getHaltsSequence());
     Map<String, Long> counts = new TreeMap<>();
     server.api().countJobsAll(query).forEach(group -> counts.merge(Objects.toString(group.getValue(), ""), group.getJobs(), Long::sum));
     return counts;

@@ -7,6 +7,7 @@ import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.nullness.Nullable;
 import dev.agwp.spec.text.InvalidInputException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -25,6 +26,9 @@ final class JobsEnqueue extends RemoteCommand {
   @Option(names = "--file", paramLabel = "FILE", description = "Read the request from this JSON file, or from standard input if FILE is -.")
   private @Nullable String file;
 
+  @Mixin
+  private HaltOption halt = new HaltOption();
+
   @Override
   protected int run(Server server) {
     EnqueueJobRequest job = file == null ? request("REQUEST", request == null ? "{}" : request, EnqueueJobRequest.class) : read(file);
@@ -33,6 +37,7 @@ final class JobsEnqueue extends RemoteCommand {
     } else if (job.getQueue() == null || file == null) {
       throw wrong(file == null ? "Specify QUEUE or --file" : JsonFile.label(file) + " names no queue; add the field queue, or specify QUEUE");
     }
+    halt.value(this).ifPresent(job::haltOnFailure);
     out().println(server.api().enqueueJob(job).getJobId());
     return DONE;
   }

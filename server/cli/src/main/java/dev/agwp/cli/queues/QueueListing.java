@@ -12,7 +12,7 @@ import java.util.List;
 /** The listing that both {@code agwp queues} and {@code agwp queues list} print. */
 abstract class QueueListing extends Listing<Queue> {
   static final String DESCRIPTION =
-      "Lists queues with their job counts by state and outcome, the wait of the oldest claimable job, and their demand.";
+      "Lists queues with their job counts by state and outcome, the wait of the oldest claimable job, their demand and halted sequences.";
 
   @Override
   protected List<Queue> items(Server server) {
@@ -26,14 +26,14 @@ abstract class QueueListing extends Listing<Queue> {
 
   @Override
   protected Table table(List<Queue> queues, Server server) {
-    Table table = new Table("QUEUE", "STATE", "QUEUED", "OLDEST", "CLAIMED", "PASSED", "FAILED", "DEAD", "CANCELLED", "DEMAND")
-        .hide("CANCELLED").hide("DEMAND").hide("PASSED").hide("OLDEST");
+    Table table = new Table("QUEUE", "STATE", "QUEUED", "OLDEST", "CLAIMED", "PASSED", "FAILED", "DEAD", "CANCELLED", "DEMAND", "HALTED")
+        .omitIfEmpty("HALTED").hide("CANCELLED").hide("DEMAND").hide("PASSED").hide("OLDEST");
     for (Queue queue : queues) {
       QueueDepth depth = queue.getDepth();
       Long age = queue.getOldestClaimableAgeSeconds();
       table.row(queue.getQueue(), queue.getPaused() ? "paused" : "active", depth.getQueued(),
           age == null ? null : DisplayText.length(Duration.ofSeconds(age)), depth.getClaimed(), depth.getPassed(), depth.getFailed(), depth.getDead(),
-          depth.getCancelled(), queue.getDemand());
+          depth.getCancelled(), queue.getDemand(), queue.getHaltedSequences());
     }
     return table;
   }

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.cli.client.Json;
 import dev.agwp.cli.client.RemoteCommand;
+import dev.agwp.cli.jobs.HaltOption;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code schedules set} that change single fields of the schedule's job. */
@@ -23,12 +25,16 @@ final class ScheduledJobOptions {
       description = "Other fields of the job to change, such as {\"timeout_seconds\": 600}. A null value removes the field (default: none).")
   private Optional<String> fields = Optional.empty();
 
+  @Mixin
+  private HaltOption halt = new HaltOption();
+
   /** Returns the fields to change, with null for a field to remove. */
   ObjectNode changes(RemoteCommand command) {
     ObjectNode changes = fields.map(json -> command.object("--job-fields", json, "EnqueueJobRequest")).orElseGet(Json.MAPPER::createObjectNode);
     queue.ifPresent(name -> changes.put("queue", name));
     payload.ifPresent(json -> changes.set("payload", parsePayload(json, command)));
     priority.ifPresent(value -> changes.put("priority", value));
+    halt.value(command).ifPresent(value -> changes.put("halt_on_failure", value));
     return changes;
   }
 
