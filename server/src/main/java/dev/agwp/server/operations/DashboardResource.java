@@ -25,7 +25,7 @@ public final class DashboardResource {
   private static final Set<String> FILES = Set.of(
       "activity.js", "ansi.js", "api.js", "artifacts.js", "ask.js", "attempts.js", "attestation.js", "audit.js", "chart.js", "dependencies.js",
       "children.js", "elements.js", "steps.js",
-      "failures.js", "reruns.js",
+      "failures.js", "halts.js", "reruns.js",
       "figures.css", "gate-checks.js", "gate.js", "gates.js", "graph.js", "icon.svg", "job-actions.js", "job-counts.js", "job-events.js",
       "check-statistics.js", "gate-artifacts.js", "gate-failures.js", "gate-search.js", "insights.js",
       "job-filters.js", "job-history.js", "job-search.js", "job-text.js", "job.js", "jobs.js", "leases.js", "log-rows.js", "log-text.js",

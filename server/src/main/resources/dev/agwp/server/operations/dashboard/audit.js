@@ -47,6 +47,6 @@ const where = (event) =>
 
 const more = (event) => [event.outcome, event.reason, event.detail].filter(Boolean).join(', ');
 
-const kindOf = (event) => words(event.kind.replace(/_refused$/, '_rejected'));
+const kindOf = (event) => words(event.kind.replace(/_refused$/, '_rejected').replace(/^job_skipped$/, '$&_in_its_sequence'));
 
 const searched = (event) => [kindOf(event), event.kind, who(event), event.queue, event.job_id, event.subject, more(event)].join(' ');

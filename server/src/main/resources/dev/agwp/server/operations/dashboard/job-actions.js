@@ -4,7 +4,7 @@ import { action, tell } from './ask.js';
 import { count, h } from './elements.js';
 import { jobAddress, jobPath, nameOf } from './job-text.js';
 
-/** The operations on single jobs, with the states that allow them. */
+/** The operations on single jobs, with the states that allow them. A halting job also allows `skip`. */
 const OPERATIONS = [
   {
     name: 'retry',
@@ -21,6 +21,13 @@ const OPERATIONS = [
     effect: 'A copy is enqueued, and the original keeps its result. Skipped dependents wait for the first copy.',
   },
   {
+    name: 'skip',
+    label: 'Skip',
+    done: 'Skipped',
+    states: [],
+    effect: 'The later jobs of the halted sequence run without the skipped job, which does not change.',
+  },
+  {
     name: 'cancel',
     label: 'Cancel',
     done: 'Cancelled',
@@ -28,6 +35,9 @@ const OPERATIONS = [
     effect: 'A waiting job will not run. The worker of a running job is notified at its next heartbeat.',
   },
 ];
+
+/** @type {(operation: { name: string, states: string[] }, job: Job) => boolean} */
+const appliesTo = ({ name, states }, job) => (name === 'skip' ? Boolean(job.halts_sequence) : states.includes(job.state));
 
 /**
  * Opens the job that an action has enqueued, unless the user has left the page.
@@ -46,7 +56,7 @@ export async function openJob(jobId, address) {
 
 /** The buttons of a job's page. @param {Job} job */
 export const jobActions = (job) =>
-  OPERATIONS.filter(({ states }) => states.includes(job.state)).map(({ name, label, done, effect }) =>
+  OPERATIONS.filter((operation) => appliesTo(operation, job)).map(({ name, label, done, effect }) =>
     action(
       `${label} job`,
       () => h('p', {}, effect),
@@ -71,7 +81,7 @@ export const jobActions = (job) =>
  */
 export const selectionActions = (selected, finished) =>
   OPERATIONS.flatMap(({ name, label, done, states, effect }) => {
-    const jobs = selected.filter((job) => states.includes(job.state));
+    const jobs = selected.filter((job) => appliesTo({ name, states }, job));
     const run = async () => {
       const errors = [];
       for (const [i, job] of jobs.entries()) {

@@ -17,6 +17,7 @@ const PARAMETERS = {
   older: 'older',
   state: 'state',
   outcome: 'outcome',
+  halting: 'halts_sequence',
 };
 /** @type {Record<string, number>} */
 const UNIT_SECONDS = { d: 86_400, h: 3_600, m: 60, s: 1 };

@@ -7,7 +7,7 @@ import { exactTime, notice } from './widgets.js';
 
 const NOTICES_MAX = 3;
 /** @type {Record<string, string>} */
-const EVENT_LABELS = { job_failed: 'Attempt failed', job_moved: 'Rescheduled' };
+const EVENT_LABELS = { job_failed: 'Attempt failed', job_moved: 'Rescheduled', job_skipped: 'Skipped in its sequence' };
 
 /**
  * Each change of the job and each rejected completion, with its fencing token.

@@ -30,12 +30,15 @@ const FIELDS = { id_suffix: 'the ends of job IDs', name_contains: 'names', text:
  * @throws {RangeError} for an invalid term
  */
 export function queryOf(parameters, visible) {
-  const { name, id, words, text, queue } = parameters;
+  const { name, id, words, text, queue, halts_sequence } = parameters;
   if (name && !NAME.test(name)) {
     throw new RangeError(`name: accepts up to 128 letters, digits and the characters . _ : -, got ${name}`);
   }
   if (id && !ID_END.test(id)) {
     throw new RangeError(`id: needs the end of a job ID, such as 8f1d3c55, got ${id}`);
+  }
+  if (halts_sequence && halts_sequence !== 'true') {
+    throw new RangeError(`halting: must be true, got ${halts_sequence}`);
   }
   if (words && text) {
     throw new RangeError('text: cannot be combined with words that have no keyword. Quote a value that has spaces.');
@@ -43,7 +46,7 @@ export function queryOf(parameters, visible) {
   const fields = words
     ? [!id && BARE_ID.test(words) && { id_suffix: words.toLowerCase() }, !name && NAME.test(words) && { name_contains: words }, { text: words }]
     : [{}];
-  const required = { ...(name && { name_contains: name }), ...(id && { id_suffix: id.toLowerCase() }) };
+  const required = { ...(name && { name_contains: name }), ...(id && { id_suffix: id.toLowerCase() }), ...(halts_sequence && { halts_sequence }) };
   return {
     filters: apiFilters(parameters),
     alternatives: fields.flatMap((field) => (field ? { ...required, ...field } : [])),

@@ -6,7 +6,7 @@ import { STATUS_FILTERS } from './status.js';
 
 const SUGGESTIONS_MAX = 10;
 const JOB_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
-const KEYWORDS = ['name:', 'queue:', 'type:', 'status:', 'label:', 'worker:', 'reason:', 'text:', 'id:', 'newer:', 'older:'];
+const KEYWORDS = ['name:', 'queue:', 'type:', 'status:', 'label:', 'worker:', 'reason:', 'text:', 'id:', 'halting:', 'newer:', 'older:'];
 
 /**
  * One search box that suggests keywords, and values from the queues and the jobs on the page.
@@ -113,6 +113,7 @@ function knownTerms(queues, jobs) {
     label: jobs.flatMap((job) => job.labels ?? []),
     worker: jobs.flatMap((job) => job.claimed_by?.split('|').at(-1) ?? []),
     reason: jobs.flatMap((job) => job.last_error?.reason ?? []),
+    halting: queues.some((each) => each.halted_sequences) ? ['true'] : [],
     newer: ages,
     older: ages,
   };

@@ -8,6 +8,7 @@ import { attestation, attestationDownload } from './attestation.js';
 import { dependenciesCard } from './dependencies.js';
 import { code, facts, h, link, when } from './elements.js';
 import { gateLink } from './gates.js';
+import { haltNotice } from './halts.js';
 import { jobActions } from './job-actions.js';
 import { jobEvents } from './job-events.js';
 import { historyTable, staleWorkerNotices } from './job-history.js';
@@ -29,6 +30,7 @@ const WAITING_FOR = {
   concurrency_limit: "The queue's concurrency limit",
   concurrency_key: 'Another job with the same concurrency key',
   sequence: 'An earlier job with the same sequence key',
+  halted: 'A dead or failed job that halts its sequence',
   rate_limit: "The queue's rate limit",
   rate_limit_per_key: 'The rate limit of its concurrency key',
   children: 'Its children to finish',
@@ -42,12 +44,13 @@ const WAITING_FOR = {
 export async function jobPage(id, { later, attempt }) {
   /** @type {Job} */
   const job = await get(jobPath(id));
-  const [history, dependencies, artifacts, steps, reruns, statement] = await Promise.all([
+  const [history, dependencies, artifacts, steps, reruns, halt, statement] = await Promise.all([
     jobEvents(job, Boolean(later)),
     dependenciesCard(job),
     artifactsCard(job),
     stepCards(job),
     rerunsNotice(job),
+    haltNotice(job),
     job.attestation_digest && attestation(job),
   ]);
   const shown = Number(attempt) >= 1 && Number(attempt) <= job.attempts ? Math.floor(Number(attempt)) : job.attempts;
@@ -59,6 +62,7 @@ export async function jobPage(id, { later, attempt }) {
     status: statusBadge(statusOf(job)),
     actions: jobActions(job),
     content: [
+      halt,
       reruns,
       error ? errorNotice('retrying', `Attempt ${shown} failed`, error) : outcomeNotice(job),
       staleWorkerNotices(history.events),
@@ -184,6 +188,7 @@ function details(job) {
     'If a dependency fails': job.on_dependency_failure !== 'cancel' && job.on_dependency_failure,
     'Concurrency key': mono(job.concurrency_key),
     'Sequence key': mono(job.sequence_key),
+    'If the job fails': job.halt_on_failure !== undefined && `Its sequence ${job.halt_on_failure ? 'halts' : 'continues'}`,
     'Superseded by': mono(job.superseded_by),
     'Request ID': mono(job.request_id),
     'Unique key': mono(job.unique_key),

@@ -104,8 +104,10 @@ function results(parameters, query, listing, finder) {
     listing.isExtended = false;
     dispatchEvent(new Event('agwp-changed'));
   });
-  const content = finder.jobs.length
-    ? jobTable(listing, finder, listing.isExtended ? backToLive : bulkActions(parameters, query, finder))
+  // Only getJob returns halts_sequence.
+  const jobs = parameters.halts_sequence ? finder.jobs.map((job) => ({ ...job, halts_sequence: true })) : finder.jobs;
+  const content = jobs.length
+    ? jobTable(listing, { jobs, isComplete: finder.isComplete }, listing.isExtended ? backToLive : bulkActions(parameters, query, finder))
     : noMatches(parameters, query, finder);
   return h('section', { class: 'card' }, content, !finder.isComplete && h('div', { class: 'card-foot' }, more));
 }
@@ -126,17 +128,20 @@ function noMatches(parameters, query, { isComplete }) {
 }
 
 /**
- * changeJobs has no filter for names or IDs, and would change more jobs than the list has if it were called without them.
+ * changeJobs has no filter for names, IDs or halts, and would change more jobs than the list has if it were called without them.
  *
  * @param {Parameters} parameters
  * @param {Query} query
  * @param {JobFinder} finder
  * @returns {Child} the buttons, or why there are none
  */
-function bulkActions({ name, id, words }, { filters, queues }, finder) {
+function bulkActions({ name, id, words, halts_sequence }, { filters, queues }, finder) {
   const buttons = jobsActions('matching', { ...filters, queue: queues[0], ...(words && { text: words }) });
   /** @param {string} reason */
   const explain = (reason) => buttons.length > 0 && h('span', { class: 'muted' }, reason);
+  if (halts_sequence) {
+    return explain('Select jobs to retry, rerun or skip them.');
+  }
   if (name || id) {
     return explain('Bulk operations cannot match by name or ID. Select the jobs instead.');
   }
@@ -148,7 +153,7 @@ function bulkActions({ name, id, words }, { filters, queues }, finder) {
 
 /**
  * @param {Listing} listing
- * @param {JobFinder} finder
+ * @param {{ jobs: Job[], isComplete: boolean }} found
  * @param {Child} idleActions shown while nothing is selected
  */
 function jobTable(listing, { jobs, isComplete }, idleActions) {

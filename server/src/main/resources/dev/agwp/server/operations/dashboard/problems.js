@@ -3,6 +3,7 @@
 import { all, ifAllowed } from './api.js';
 import { badge, count, h, length, when } from './elements.js';
 import { failuresOf } from './failures.js';
+import { haltingJobsAddress, haltsText } from './halts.js';
 import { jobLink, jobsAddress, listLine } from './job-text.js';
 import { conditionBadge, conditionOf, readyAge } from './queue-status.js';
 import { filterOf, statusBadge } from './status.js';
@@ -21,7 +22,7 @@ const SHOWN_MAX = 20;
 export async function problemsCard(queues, workers) {
   const [failures, webhooks] = await Promise.all([failuresOf(queues), failingWebhooks()]);
   const backlogs = queues.flatMap((queue) => backlog(queue, workers, queues));
-  const problems = [...backlogs, ...webhooks, ...failures.flatMap(failedChecks), ...failures.flatMap(deadJobs)];
+  const problems = [...backlogs, ...queues.flatMap(halts), ...webhooks, ...failures.flatMap(failedChecks), ...failures.flatMap(deadJobs)];
   const pending = failures.filter(({ isSearched }) => !isSearched).length;
   if (!problems.length && pending) {
     return notice('waiting', 'Still checking', h('p', {}, `The failed checks of ${count(pending, 'queue')} have not been examined yet.`));
@@ -53,6 +54,15 @@ function backlog(queue, workers, queues) {
     details: `The oldest has waited ${length(readyAge(queue))}.`,
   };
   return condition === 'No worker' || condition === 'Behind' ? [problem] : [];
+}
+
+/**
+ * @param {Queue} queue
+ * @returns {Problem[]}
+ */
+function halts(queue) {
+  const details = 'Later jobs wait until the halting job is retried, rerun or skipped.';
+  return queue.halted_sequences ? [{ badge: badge('Halted', 'failed'), text: haltsText(queue), href: haltingJobsAddress(queue), details }] : [];
 }
 
 /** @param {number} fixed */

@@ -2,6 +2,7 @@
 import { all, get } from './api.js';
 import { count, facts, h, length, link, numeric, table, when, who, words } from './elements.js';
 import { enqueueAction } from './enqueue.js';
+import { queueHaltsNotice } from './halts.js';
 import { jobsAddress } from './job-text.js';
 import { KEY_RATE, LIMITS, RETRIES, destructiveActions, jobsActions, pauseAction, settingActions } from './operate.js';
 import { QUEUE_COUNTS } from './overview.js';
@@ -59,6 +60,7 @@ export async function queuePage(name, { period: chosen = 'hour' }) {
     status: conditionBadge(conditionOf(queue, workers, queues)),
     actions: [enqueueAction([name]), pauseAction(queue)],
     content: [
+      queueHaltsNotice(queue),
       tiles(queue),
       card(`Last ${period}`, queueCharts(history), tabs('Period', periods)),
       h('div', { class: 'columns' }, card('Workers', noWorker || workersTable(workers), demand(queue)), dead),

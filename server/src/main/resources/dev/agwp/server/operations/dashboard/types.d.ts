@@ -36,6 +36,8 @@ export interface Job {
   claimed_by?: string;
   concurrency_key?: string;
   sequence_key?: string;
+  halt_on_failure?: boolean;
+  halts_sequence?: boolean;
   superseded_by?: string;
   request_id?: string;
   dead_letter_of?: string;
@@ -132,6 +134,7 @@ export interface Queue {
   oldest_claimable_age_seconds?: number;
   oldest_ready_age_seconds?: number;
   demand: number;
+  halted_sequences?: number;
   dead_letter_queue?: string;
 }
 

@@ -64,6 +64,34 @@ final class ProblemsTest {
   }
 
   @Test
+  void halted_sequence_leads_to_the_halting_job_which_can_be_skipped() throws IOException {
+    String key = "\"sequence_key\": \"order-42\"";
+    complete(api.aClaimedJob("w", "\"name\": \"unrelated\""), "failed");
+    String charge = complete(api.aClaimedJob("w", key, "\"name\": \"charge\""), "failed");
+    String ship = api.aQueuedJob(key, "\"name\": \"ship\"");
+    open("queues/q");
+    assertThat(browser.text()).contains("1 halted sequence in q");
+    browser.page("queues");
+
+    browser.click("1 halted sequence in q");
+    assertThat(browser.text(".jobs")).contains("charge").doesNotContain("unrelated", "ship");
+    assertThat(browser.text(".toolbar")).doesNotContain("matching");
+    browser.clickOn("#select-all");
+    assertThat(browser.text(".toolbar")).contains("Rerun 1 job", "Skip 1 job");
+
+    assertThat(browser.page("jobs/" + ship)).contains("The sequence of this job is halted").doesNotContain("Skip job");
+    browser.click("charge");
+    assertThat(browser.text()).contains(charge, "This job halts its sequence", "Rerun job").doesNotContain("Retry job");
+    browser.checkLooks("job-halting");
+    browser.agree("Skip job");
+
+    browser.awaitText("Skipped in its sequence");
+    assertThat(browser.text()).doesNotContain("This job halts its sequence", "Skip job");
+    assertThat(browser.page("queues")).doesNotContain("halted sequence");
+    assertThat(browser.page("audit")).contains("Job skipped in its sequence");
+  }
+
+  @Test
   void later_pass_fixes_only_the_same_check_of_the_same_gate() {
     String labels = "\"labels\": [\"source=gate\", \"gate=%s\"]";
     complete(api.aClaimedJob("w", "\"name\": \"unit\"", labels.formatted("a")), "failed");
