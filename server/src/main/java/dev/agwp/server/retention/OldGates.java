@@ -31,7 +31,7 @@ final class OldGates implements OldRecords.Kind<OldGates.Candidate> {
 
   /** What the archive keeps of a gate. {@code checks} is JSON. */
   public record Stored(String gateId, String commitId, @Nullable String repository, @Nullable String branch, @Nullable String subjectLine,
-      @Nullable String author, boolean requireStatements, long createdAt, @Nullable String checks) {}
+      @Nullable String author, boolean requireStatements, long createdAt, String checks) {}
 
   OldGates(Instant now) {
     updatedUntil = now.minus(GRACE).toEpochMilli();
@@ -66,7 +66,7 @@ final class OldGates implements OldRecords.Kind<OldGates.Candidate> {
         .put("branch", gate.branch()).put("subject_line", gate.subjectLine()).put("author", gate.author())
         .put("require_statements", gate.requireStatements()).putPOJO("created_at", Timestamps.ofMillis(gate.createdAt()));
     line.removeNulls();
-    return gate.checks() == null ? line : line.putRawValue("checks", new RawValue(gate.checks()));
+    return line.putRawValue("checks", new RawValue(gate.checks()));
   }
 
   @Override

@@ -215,7 +215,7 @@
 
   <select id="gates" resultType="dev.agwp.server.retention.OldGates$Candidate">
     with examined as materialized (
-      select gate_id, <include refid="is_old_gate"/> as is_old, reused_job_ids, coalesce(octet_length(checks), 0) as bytes
+      select gate_id, <include refid="is_old_gate"/> as is_old, reused_job_ids, octet_length(checks) as bytes
         from gate
        where gate_id > #{afterId}
        order by gate_id

@@ -85,12 +85,8 @@ final class GateSubmitter {
   private EnqueueJobRequest job(Check check, Map<String, List<String>> references) {
     EnqueueJobRequest job = fields(check).name(check.name()).subject(request.commit().subject()).uniqueKey("gate=" + id + ":" + check.name())
         .after(check.after().stream().flatMap(dependency -> references.getOrDefault(dependency, List.of()).stream()).toList());
-    List.of("commit=" + request.commit().id(), "gate=" + id, "source=gate", "gate-checks=" + request.gate().checks().size())
-        .forEach(job::addLabelsItem);
+    List.of("commit=" + request.commit().id(), "gate=" + id, "source=gate").forEach(job::addLabelsItem);
     conditionsLabel.ifPresent(job::addLabelsItem);
-    if (check.optional()) {
-      job.addLabelsItem("gate-optional=true");
-    }
     request.supersede().addTo(job, check.name());
     return job;
   }

@@ -32,8 +32,8 @@ final class CreateGate {
     String reusedJobIds = checks.stream().map(GateCheckDefinition::getReusedJobId).filter(Objects::nonNull).collect(joining(","));
     database.checkRoom(context.deadline());
     database.inTurn(context.deadline(), tx -> {
-      GateRow stored = GateMapper.of(tx).insertOrLock(request.getGateId(), request.getCommit());
-      if (!GateReader.queues(tx, stored).stream().allMatch(context.caller().queues()::allow)) {
+      GateRow stored = GateMapper.of(tx).insertOrLock(request.getGateId(), request.getCommit(), queues);
+      if (!stored.isVisibleTo(context.caller())) {
         throw new ApiException(PERMISSION_DENIED,
             "gate " + stored.gateId() + " has checks in other queues; this credential is for " + context.caller().queues());
       }

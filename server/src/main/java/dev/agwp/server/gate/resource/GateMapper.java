@@ -16,7 +16,7 @@ public interface GateMapper {
   record Position(long createdAt, String gateId) {}
 
   /** A job with a name that has a gate's label and commit. */
-  record LabelledJob(long seq, String jobId, String name, String queue) {}
+  record LabelledJob(long seq, String name, String queue) {}
 
   /** The result that a check claims to reuse. */
   record Reuse(String checkName, String jobId, String queue, String inputDigest) {}
@@ -25,7 +25,7 @@ public interface GateMapper {
   record ReusedJob(String checkName, String jobId, long jobSeq) {}
 
   /** Inserts a gate without checks unless the ID exists, and locks and returns the stored gate. */
-  GateRow insertOrLock(@Param("gateId") String gateId, @Param("commit") String commit);
+  GateRow insertOrLock(@Param("gateId") String gateId, @Param("commit") String commit, @Param("queues") String queues);
 
   void define(@Param("gate") CreateGateRequest gate, @Param("checks") String checks, @Param("queues") String queues,
       @Param("reusedJobIds") String reusedJobIds);
@@ -33,7 +33,7 @@ public interface GateMapper {
   @Nullable
   GateRow find(@Param("gateId") String gateId);
 
-  /** Returns the JSON of the checks, or null if they must be derived. */
+  /** Returns the JSON of the checks, or null if the gate does not exist. */
   @Nullable
   String checks(@Param("gateId") String gateId);
 
@@ -45,6 +45,12 @@ public interface GateMapper {
 
   /** Returns the jobs oldest first. */
   List<LabelledJob> jobs(@Param("label") String label, @Param("commit") String commit);
+
+  /** Returns one short string for each job with the label, which changes whenever the job does. Reads no payload or result. */
+  List<String> jobVersions(@Param("label") String label);
+
+  /** Returns those of the jobs whose results can be reused, in a fixed order. */
+  List<String> stillReusable(@Param("names") String[] jobIds);
 
   /** Returns the claims whose job findReusableResults could return for the queue and digest, at any age. */
   List<ReusedJob> reusable(@Param("rows") List<Reuse> claims);

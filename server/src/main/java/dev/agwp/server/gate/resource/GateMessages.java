@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 final class GateMessages {
   private GateMessages() {}
 
-  /** {@code missingChecks} is the number of checks that the evaluation lacks. Any of them may have failed. */
-  static Gate gate(GateRow row, GateEvaluation evaluation, int missingChecks) {
+  static Gate gate(GateRow row, GateEvaluation evaluation) {
+    int missingChecks = row.missingChecks();
     Optional<String> error = missingChecks == 0 ? Optional.empty() : Optional.of("Checks that were deleted or not enqueued: " + missingChecks + ".");
     Decision decision = missingChecks > 0 && evaluation.decision() == Decision.PASSED ? Decision.UNDECIDED : evaluation.decision();
     long updatedAt = evaluation.checks().stream().filter(CheckState::hasJob)

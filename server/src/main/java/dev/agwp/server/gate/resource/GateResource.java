@@ -1,8 +1,10 @@
 package dev.agwp.server.gate.resource;
 
 import static dev.agwp.server.problem.ErrorCode.NOT_FOUND;
+import static dev.agwp.server.problem.ErrorCode.UNAVAILABLE;
 import static java.util.Objects.requireNonNullElse;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import dev.agwp.server.api.GatesApi;
 import dev.agwp.server.gate.resource.GateMapper.Position;
 import dev.agwp.server.http.message.PageToken;
@@ -26,11 +28,14 @@ public final class GateResource implements GatesApi {
   private static final int ROWS_PER_QUERY = 500;
   /** A page ends early after examining this many gates, so that a rare filter cannot exceed the deadline. */
   private static final int MAX_ROWS_PER_PAGE = 2_000;
+  /** It also ends after reading this much of checks and jobs, which bounds its time and its memory. */
+  private static final long MAX_BYTES_PER_PAGE = 4 * 1024 * 1024;
   private static final String LIST = "gates:";
   private static final Pattern POSITION = Pattern.compile("\\d{1,18}:[0-9a-f]+");
 
   private final Database database;
-  private final GateReader reader = new GateReader();
+  private final Cache<String, StoredJobRecords.Parsed> statements = StoredJobRecords.newCache();
+  private final GateSummaries summaries = new GateSummaries();
 
   public GateResource(Database database) {
     this.database = database;
@@ -44,8 +49,8 @@ public final class GateResource implements GatesApi {
 
   @Override
   public Gate getGate(RequestContext context, String gateId) {
-    return database
-        .browse(context.deadline(), tx -> Optional.ofNullable(GateMapper.of(tx).find(gateId)).flatMap(row -> reader.read(tx, context, row)))
+    return database.browse(context.deadline(),
+        tx -> Optional.ofNullable(GateMapper.of(tx).find(gateId)).flatMap(new GateReader(tx, context, statements)::read))
         .orElseThrow(() -> new ApiException(NOT_FOUND, "no gate has the ID " + gateId));
   }
 
@@ -60,6 +65,8 @@ public final class GateResource implements GatesApi {
 
   private ListGatesResponse page(Transaction tx, RequestContext context, @Nullable String commit, GateFilter filter, Position start, int pageSize,
       boolean includeChecks) {
+    GateReader reader = new GateReader(tx, context, statements);
+    long maxBytes = context.memory().room(MAX_BYTES_PER_PAGE);
     List<Gate> gates = new ArrayList<>();
     Position position = start;
     int examined = 0;
@@ -68,11 +75,19 @@ public final class GateResource implements GatesApi {
       List<GateRow> rows =
           commit == null ? GateMapper.of(tx).before(position, maxRows) : GateMapper.of(tx).ofCommits(commit, commit + "g", position, maxRows);
       for (GateRow row : rows) {
-        if (gates.size() == pageSize || examined == MAX_ROWS_PER_PAGE) {
-          return new ListGatesResponse().gates(gates).nextPageToken(PageToken.of(LIST + position.createdAt() + ":" + position.gateId()));
+        if (gates.size() == pageSize || examined == MAX_ROWS_PER_PAGE || reader.bytesRead() >= maxBytes) {
+          return pageEndingAt(position, gates);
         }
-        if (filter.matches(row)) {
-          reader.read(tx, context, row).ifPresent(gate -> gates.add(includeChecks ? gate : gate.checks(null)));
+        try {
+          if (filter.matches(row) && row.isVisibleTo(context.caller())) {
+            (includeChecks ? reader.read(row) : summaries.get(tx, row, reader)).ifPresent(gates::add);
+          }
+        } catch (ApiException rejected) {
+          // A gate that does not fit in memory beside the earlier ones starts the next page.
+          if (rejected.code() != UNAVAILABLE || gates.isEmpty()) {
+            throw rejected;
+          }
+          return pageEndingAt(position, gates);
         }
         position = new Position(row.createdAt(), row.gateId());
         examined++;
@@ -81,6 +96,10 @@ public final class GateResource implements GatesApi {
         return new ListGatesResponse().gates(gates);
       }
     }
+  }
+
+  private static ListGatesResponse pageEndingAt(Position position, List<Gate> gates) {
+    return new ListGatesResponse().gates(gates).nextPageToken(PageToken.of(LIST + position.createdAt() + ":" + position.gateId()));
   }
 
   private static Position position(String pageToken) {

@@ -1,15 +1,18 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
-<!-- Gates. A trigger on job_label inserts a row without checks for a run that createGate has not stored. -->
+<!-- Gates. Their jobs are found by label. -->
 <mapper namespace="dev.agwp.server.gate.resource.GateMapper">
 
-  <sql id="columns">gate_id, commit_id, repository, branch, subject_line, author, require_statements, queues, created_at, updated_at</sql>
+  <sql id="columns">
+    gate_id, commit_id, repository, branch, subject_line, author, require_statements, queues, reused_job_ids, missing_checks, created_at, updated_at
+  </sql>
 
   <select id="insertOrLock" resultType="dev.agwp.server.gate.resource.GateRow" affectData="true" flushCache="true">
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
-    insert into gate (gate_id, commit_id, created_at, updated_at)
-    select #{gateId}, #{commit}, now_ms, now_ms from clock where true
-        on conflict (gate_id) do update set updated_at = excluded.updated_at
+    insert into gate (gate_id, commit_id, queues, reused_job_ids, created_at, updated_at)
+    select #{gateId}, #{commit}, #{queues}, '', now_ms, now_ms from clock where true
+        on conflict (gate_id) do update
+       set updated_at = case when excluded.updated_at > gate.updated_at then excluded.updated_at else gate.updated_at + 1 end
     returning <include refid="columns"/>
   </select>
 
@@ -22,7 +25,8 @@
            require_statements = coalesce(#{gate.requireStatements,jdbcType=BOOLEAN}, false),
            checks = #{checks},
            queues = #{queues},
-           reused_job_ids = #{reusedJobIds}
+           reused_job_ids = #{reusedJobIds},
+           missing_checks = 0
      where gate_id = #{gate.gateId}
   </update>
 
@@ -61,15 +65,32 @@
     with labelled as materialized (
       select seq,
              (select options->>'name' from job where job.seq = job_label.seq and options->>'subject' = 'gitCommit:' || #{commit}) as name,
-             (select job_id from job where job.seq = job_label.seq) as job_id,
              (select queue from job where job.seq = job_label.seq) as queue
         from job_label
        where label = #{label}
     )
-    select seq, job_id, name, queue
+    select seq, name, queue
       from labelled
      where name is not null
      order by seq
+  </select>
+
+  <!-- A job can change twice in a millisecond, and retention can delete its attestation alone. -->
+  <select id="jobVersions" resultType="string">
+    select (select concat(seq, ' ', state, ' ', attempts, ' ', updated_at, ' ', (select 1 from attestation where attestation.job_id = job.job_id))
+              from job
+             where job.seq = job_label.seq)
+      from job_label
+     where label = #{label}
+     order by seq
+  </select>
+
+  <select id="stillReusable" resultType="string">
+    select job_id
+      from job
+     where job_id <include refid="dialect.is_among_names"/>
+       and (select <include refid="dev.agwp.server.job.store.ReuseMapper.is_intact"/> from reusable_result where reusable_result.seq = job.seq)
+     order by job_id
   </select>
 
   <select id="reusable" resultType="dev.agwp.server.gate.resource.GateMapper$ReusedJob">

@@ -7,8 +7,8 @@ import { card, emptyState } from './widgets.js';
 
 const GATES_PER_PAGE = 30;
 const API_PAGE_SIZE_MAX = 100;
-/** A page of the API can be empty although more gates follow. */
-const REQUESTS_MAX = 10;
+/** A page of the API can be short or empty although more gates follow. A search stops after this many empty pages. */
+const EMPTY_PAGES_MAX = 10;
 export const GATE_COMMAND = 'agwp gate --commit HEAD';
 export const NO_GATES = 'No commit has been checked yet. Run a gate:';
 /** The label and colour of each decision. @type {Record<string, [string, string]>} */
@@ -47,11 +47,13 @@ export const reasons = (gate) => [gate.summary.replace(/^[^.]*\.\s*/, ''), progr
 export async function findGates(filters, gatesMax) {
   const gates = [];
   let next = filters.page_token;
-  for (let requests = 0; requests === 0 || (next && gates.length < gatesMax && requests < REQUESTS_MAX); requests++) {
+  let emptyPages = 0;
+  do {
     const page = await get('/v1/gates', { ...filters, page_size: Math.min(gatesMax - gates.length, API_PAGE_SIZE_MAX), page_token: next });
     gates.push(...page.gates);
     next = page.next_page_token;
-  }
+    emptyPages += page.gates.length ? 0 : 1;
+  } while (next && gates.length < gatesMax && emptyPages < EMPTY_PAGES_MAX);
   return { gates, next };
 }
 

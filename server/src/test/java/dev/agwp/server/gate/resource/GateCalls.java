@@ -43,17 +43,8 @@ public record GateCalls(Api api, int number) {
 
   /** Enqueues a job with the gate's label and commit. */
   public GateCalls enqueue(String name, String queue, String moreFields) {
-    return enqueue(name, queue, "", moreFields);
-  }
-
-  /** Enqueues a job as a 1.9.0 command does for a run with this many checks. */
-  public GateCalls enqueueAsOldCommand(String name, String queue, int checks, String moreFields) {
-    return enqueue(name, queue, ", \"commit=" + commit() + "\", \"source=gate\", \"gate-checks=" + checks + "\"", moreFields);
-  }
-
-  private GateCalls enqueue(String name, String queue, String moreLabels, String moreFields) {
-    api.post("/v1/jobs", quoted("{name: %s, queue: %s, subject: \"gitCommit:%s\", labels: [\"gate=%s\"%s]%s}"
-        .formatted(name, queue, commit(), id(), moreLabels, comma(moreFields)))).ok();
+    api.post("/v1/jobs", quoted("{name: %s, queue: %s, subject: \"gitCommit:%s\", labels: [\"gate=%s\"]%s}"
+        .formatted(name, queue, commit(), id(), comma(moreFields)))).ok();
     return this;
   }
 

@@ -1,10 +1,12 @@
 package dev.agwp.server.gate.resource;
 
 import static dev.agwp.server.gate.resource.GateCalls.reusing;
+import static java.util.Comparator.reverseOrder;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.caller.Scope;
 import dev.agwp.server.testing.Api;
@@ -26,14 +28,14 @@ final class GatesTest {
   void the_decision_follows_the_jobs_and_a_rerun_makes_the_check_flaky(TestDatabase database) {
     GateCalls gate = new GateCalls(database.serve(), 1)
         .create(UNIT + ", {name: pack, queue: ci, after: [unit]}, {name: docs, queue: x, optional: true}");
-    assertThat(gate.state()).isEqualTo("undecided: not_started not_started not_started");
+    assertThat(listedState(gate)).isEqualTo("undecided: not_started not_started not_started");
     assertThat(database.rows("select * from job")).isEmpty();
     gate.enqueue("docs", "x", "").complete("x", "failed", "");
-    assertThat(gate.enqueue("unit", "ci", "").state()).isEqualTo("running: queued waiting failed");
+    assertThat(listedState(gate.enqueue("unit", "ci", ""))).isEqualTo("running: queued waiting failed");
     gate.api().call("fail", gate.claim("ci"), "w", "\"reason\": \"crashed\", \"retry_delay_seconds\": 0").ok();
 
     String failed = gate.complete("ci", "failed", "result: {tests: {total: 297, failed: 1, skipped: -2, failures: [{name: total, message: wrong}]}}");
-    assertThat(gate.state()).isEqualTo("failed: failed skipped failed");
+    assertThat(listedState(gate)).isEqualTo("failed: failed skipped failed");
     assertThat(gate.get().at("/checks/0/tests").toString())
         .isEqualTo("{\"total\":297,\"failed\":1,\"skipped\":0,\"failures\":[{\"name\":\"total\",\"message\":\"wrong\"}]}");
 
@@ -41,7 +43,7 @@ final class GatesTest {
     String passed = gate.complete("ci", "passed", "");
     gate.enqueue("pack", "ci", "").complete("ci", "passed", "");
     JsonNode result = gate.get();
-    assertThat(gate.state()).isEqualTo("passed: passed passed failed");
+    assertThat(listedState(gate)).isEqualTo("passed: passed passed failed");
     assertThat(result.get("summary").asText()).endsWith("2 checks passed. Optional and not passed: docs. Flaky: unit.");
     assertThat(List.of("check_count", "passed_count", "failed_count")).extracting(count -> result.get(count).asInt()).containsExactly(3, 2, 1);
     assertThat(result.at("/checks/0/job_id").asText()).isEqualTo(passed);
@@ -51,23 +53,21 @@ final class GatesTest {
 
   @EveryDatabase
   void a_copy_in_another_queue_or_with_another_payload_does_not_change_the_decision(TestDatabase database) {
-    Api api = database.serve();
     String payload = "payload: {v: 1.20, a: 1}";
-    GateCalls stored = new GateCalls(api, 1).create("{name: unit, queue: ci, " + payload + "}");
+    GateCalls gate = new GateCalls(database.serve(), 1).create("{name: unit, queue: ci, " + payload + "}");
 
-    for (GateCalls gate : List.of(stored, new GateCalls(api, 2))) {
-      gate.enqueueAsOldCommand("unit", "ci", 1, payload).complete("ci", "failed", "");
-      gate.enqueueAsOldCommand("unit", "debug", 1, payload).complete("debug", "passed", "");
-      for (String other : List.of("payload: {v: 1.2, a: 1}", "payload: {a: 1, v: 1.20}",
-          payload + ", type: other",
-          payload + ", subject_digest: \"" + GateCalls.INPUT_DIGEST + '"')) {
-        gate.enqueueAsOldCommand("unit", "ci", 1, other).complete("ci", "passed", "");
-      }
-      assertThat(gate.state()).isEqualTo("failed: failed");
-
-      gate.enqueueAsOldCommand("unit", "ci", 1, payload).complete("ci", "passed", "");
-      assertThat(gate.state()).isEqualTo("passed: passed");
+    gate.enqueue("unit", "ci", payload).complete("ci", "failed", "");
+    gate.enqueue("unit", "debug", payload).complete("debug", "passed", "");
+    for (String other : List.of("payload: {v: 1.2, a: 1}", "payload: {a: 1, v: 1.20}", payload + ", type: other",
+        payload + ", subject_digest: \"" + GateCalls.INPUT_DIGEST + '"')) {
+      gate.enqueue("unit", "ci", other).complete("ci", "passed", "");
     }
+    assertThat(listedState(gate)).isEqualTo("failed: failed");
+
+    String passed = gate.enqueue("unit", "ci", payload).complete("ci", "passed", "");
+    assertThat(listedState(gate)).isEqualTo("passed: passed");
+    database.change("delete from job where job_id = '" + passed + "'");
+    assertThat(listedState(gate)).isEqualTo("failed: failed");
   }
 
   @EveryDatabase
@@ -79,11 +79,11 @@ final class GatesTest {
     GateCalls run = new GateCalls(api, 2).create("{name: unit, queue: ci, payload: " + GateCalls.RUN + "}");
     run.passRunCheck("unit", "ci", Signer.ed25519());
 
-    assertThat(plain.state()).isEqualTo("undecided: passed");
+    assertThat(listedState(plain)).isEqualTo("undecided: passed");
     assertThat(plain.get().at("/checks/0/problem").asText()).startsWith("its attestation is not a valid statement");
-    assertThat(run.state()).isEqualTo("passed: passed");
+    assertThat(listedState(run)).isEqualTo("passed: passed");
     database.change("delete from attestation");
-    assertThat(run.state()).isEqualTo("undecided: passed");
+    assertThat(listedState(run)).isEqualTo("undecided: passed");
   }
 
   @EveryDatabase
@@ -97,20 +97,20 @@ final class GatesTest {
 
     for (String check : List.of(reusing("unit", "other", signed), reusing("unit", "ci", forged), reusing("unit", "ci", "unknown"),
         reusing("unit", "ci", signed).replace(GateCalls.INPUT_DIGEST, "sha256:" + "2".repeat(64)))) {
-      assertThat(gate.create(check).state()).isEqualTo("undecided: not_started");
+      assertThat(listedState(gate.create(check))).isEqualTo("undecided: not_started");
     }
-    assertThat(gate.create(reusing("lint", "ci", signed)).state()).isEqualTo("undecided: passed");
-    assertThat(gate.create(reusing("unit", "ci", signed)).state()).isEqualTo("passed: passed");
+    assertThat(listedState(gate.create(reusing("lint", "ci", signed)))).isEqualTo("undecided: passed");
+    assertThat(listedState(gate.create(reusing("unit", "ci", signed)))).isEqualTo("passed: passed");
     assertThat(gate.get().at("/checks/0/reused_from").asText()).isEqualTo(earlier.commit());
     assertThat(gate.get().get("reused_count").asInt()).isOne();
 
     signer.revoke(database);
-    assertThat(gate.state()).isEqualTo("undecided: not_started");
+    assertThat(listedState(gate)).isEqualTo("undecided: not_started");
   }
 
   @EveryDatabase
   void a_second_create_replaces_the_checks_and_keeps_the_context(TestDatabase database) {
-    GateCalls gate = new GateCalls(database.serve(), 1).enqueueAsOldCommand("old", "ci", 1, "");
+    GateCalls gate = new GateCalls(database.serve(), 1).create("{name: old, queue: ci}");
     String createdAt = gate.get().get("created_at").asText();
 
     assertThat(gate.tryCreate(UNIT, "repository: shop, branch: main").ok().toString()).isEqualTo("{\"gate_id\":\"" + gate.id() + "\"}");
@@ -147,40 +147,49 @@ final class GatesTest {
     GateCalls own = new GateCalls(team, 1).create(UNIT + ", {name: lint, queue: ci2}");
     new GateCalls(admin, 1).enqueue("unit", "secret", "");
     new GateCalls(admin, 2).create(UNIT + ", {name: release, queue: secret}");
-    new GateCalls(admin, 3).enqueueAsOldCommand("unit", "ci", 2, "").enqueueAsOldCommand("release", "secret", 2, "");
     List<String> before = database.rows("select * from gate order by gate_id");
 
     assertThat(own.get().findValues("job_id")).isEmpty();
+    assertThat(ids(admin, "")).hasSize(2);
     assertThat(ids(team, "page_size=1")).containsExactly(own.id());
-    for (GateCalls hidden : List.of(new GateCalls(team, 2), new GateCalls(team, 3))) {
-      hidden.tryGet().refused(404, "not_found");
-      hidden.tryCreate(UNIT, "").refused(403, "permission_denied");
-    }
+    new GateCalls(team, 2).tryGet().refused(404, "not_found");
+    new GateCalls(team, 2).tryCreate(UNIT, "").refused(403, "permission_denied");
     new GateCalls(team, 4).tryCreate("{name: a, queue: secret}", "").refused(403, "permission_denied");
     assertThat(database.rows("select * from gate order by gate_id")).isEqualTo(before);
   }
 
   @EveryDatabase
-  void a_run_of_an_older_command_is_derived_and_cannot_pass_without_all_its_jobs(TestDatabase database) {
-    Api api = database.serve();
-    GateCalls gate = new GateCalls(api, 1).enqueueAsOldCommand("lint", "ci", 2, "");
-    String lint = gate.get().at("/checks/0/job_id").asText();
-    gate.enqueueAsOldCommand("unit", "ci", 2, "after: [\"" + lint + "\"]").complete("ci", "failed", "");
-    await().until(() -> gate.get().at("/checks/1").has("finished_at"));
-    assertThat(gate.state()).isEqualTo("failed: failed skipped");
+  void labels_alone_create_no_gate(TestDatabase database) {
+    GateCalls gate = new GateCalls(database.serve(), 1);
+    gate.api().aQueuedJob("\"name\": \"unit\"", "\"subject\": \"gitCommit:" + gate.commit() + '"',
+        "\"labels\": [\"source=gate\", \"gate=" + gate.id() + "\"]");
 
-    api.rerun(lint).ok();
-    assertThat(gate.get().at("/checks/1/after").toString()).isEqualTo("[\"lint\"]");
-    gate.complete("ci", "passed", "");
-    String unit = gate.complete("ci", "passed", "");
-    assertThat(gate.state()).isEqualTo("passed: passed passed");
-
-    database.change("delete from job where job_id = '" + unit + "'");
-    assertThat(gate.state()).isEqualTo("undecided: passed");
-    assertThat(gate.get().get("summary").asText()).contains("Checks that were deleted or not enqueued: 1.");
-    database.change("delete from job");
     gate.tryGet().refused(404, "not_found");
-    assertThat(ids(api, "")).isEmpty();
+    assertThat(ids(gate.api(), "")).isEmpty();
+  }
+
+  @EveryDatabase
+  void a_list_reads_no_checks_or_results_of_an_unchanged_gate(TestDatabase database) {
+    GateCalls gate = new GateCalls(database.serve(), 1).create(UNIT);
+    gate.enqueue("unit", "ci", "").complete("ci", "passed", "result: {tests: {total: 1}}");
+    JsonNode listed = gate.api().get("/v1/gates").ok();
+
+    database.change("update gate set checks = 'unreadable'");
+    database.change("update job set result = 'unreadable'");
+
+    assertThat(gate.api().get("/v1/gates").ok()).isEqualTo(listed);
+  }
+
+  @EveryDatabase
+  void a_page_of_large_gates_ends_early(TestDatabase database) {
+    Api api = database.serve();
+    String checks = IntStream.range(0, 1000).mapToObj(i -> "{name: c" + i + ", queue: ci}").collect(joining(","));
+    List<String> ids = IntStream.of(1, 2, 3, 4).mapToObj(number -> new GateCalls(api, number).create(checks).id()).sorted(reverseOrder()).toList();
+
+    assertThat(api.get("/v1/gates").ok().get("gates")).hasSizeBetween(1, 3);
+    assertThat(api.get("/v1/gates?include_checks=true").ok().get("gates")).hasSizeBetween(1, 3);
+    assertThat(ids(api, "")).isEqualTo(ids);
+    assertThat(ids(api, "include_checks=true")).isEqualTo(ids);
   }
 
   @EveryDatabase
@@ -221,10 +230,18 @@ final class GatesTest {
     GateCalls rare = new GateCalls(api, 1);
     rare.tryCreate(UNIT, "branch: rare").ok();
     database.change("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < 2100) "
-        + "insert into gate (gate_id, commit_id, created_at, updated_at) select 'a' || n, commit_id, created_at + n, 0 from gate cross join numbers");
+        + "insert into gate (gate_id, commit_id, queues, reused_job_ids, checks, created_at, updated_at) "
+        + "select 'a' || n, commit_id, queues, reused_job_ids, checks, created_at + n, 0 from gate cross join numbers");
 
     assertThat(api.get("/v1/gates?branch=rare").ok().get("gates")).isEmpty();
     assertThat(ids(api, "branch=rare")).containsExactly(rare.id());
+  }
+
+  /** Returns {@link GateCalls#state}, and asserts that the list, which has a cache, agrees with getGate. */
+  private static String listedState(GateCalls gate) {
+    ObjectNode summary = gate.get().<ObjectNode>deepCopy().without("checks");
+    assertThat(gate.api().get("/v1/gates?commit=" + gate.commit()).ok().get("gates")).containsExactly(summary);
+    return gate.state();
   }
 
   private static List<String> ids(Api api, String query) {

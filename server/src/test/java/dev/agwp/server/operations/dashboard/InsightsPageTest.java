@@ -110,6 +110,17 @@ final class InsightsPageTest {
     assertThat(rows()).singleElement().asString().startsWith("unit shop|100% 1 of 1|");
   }
 
+  @Test
+  void follows_any_number_of_short_pages() {
+    IntStream.rangeClosed(1, 12).forEach(number -> gate(number, "shop", "main", UNIT));
+    // Each gate fills a page.
+    database.change("update gate set checks = checks || printf('%.*c', 4200000, ' ')");
+
+    browser.open(api.base().resolve("/ui#/insights"));
+
+    assertThat(browser.text()).contains("Checks of the latest 12 gates");
+  }
+
   private GateCalls gate(int number, String repository, String branch, String checks) {
     GateCalls gate = new GateCalls(api, number);
     gate.tryCreate(checks, "repository: " + repository + ", branch: " + branch).ok();

@@ -45,6 +45,9 @@ public final class GateEvaluation {
     }
   }
 
+  /** The only fields of a job's result that matter. The server discards the others to save memory. */
+  public static final Set<String> RESULT_FIELDS = Set.of("exit_code", "problem", "tests", "timed_out", "tries");
+
   private final GateDefinition gate;
   private final List<CheckState> checks;
   private final Set<String> withOwnJob = new HashSet<>();
