@@ -5,18 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.app.AgwpCommand;
-import dev.agwp.app.AgwpCommand.Ran;
 import dev.agwp.app.AgwpCommand.Running;
+import dev.agwp.cli.Agwp;
 import dev.agwp.server.gate.resource.GateCalls;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** The lists of gates in a heap of 256 MB. */
 @Thorough
@@ -34,8 +37,9 @@ final class LargeGatesTest {
       database.change("update job set result = '{\"output\":\"' || hex(zeroblob(130000)) || '\"}' where seq <= " + CHECKS);
 
       api.get("/v1/gates?page_size=100&include_checks=true").ok();
-      Ran list = AgwpCommand.here("gates", "list", "--json", "--server", server.address().toString());
-      assertThat(list.out().lines()).as(list.err()).hasSize(GATES).allMatch(gate -> gate.contains("100 checks passed"));
+      StringWriter list = new StringWriter();
+      new CommandLine(Agwp.class).setOut(new PrintWriter(list, true)).execute("gates", "list", "--json", "--server", server.address().toString());
+      assertThat(list.toString().lines()).hasSize(GATES).allMatch(gate -> gate.contains("100 checks passed"));
       try (Browser browser = Browser.open()) {
         browser.open(api.base().resolve("/ui#/gates"));
         assertThat(browser.script("return document.querySelectorAll('tbody tr').length")).isEqualTo(30L);
