@@ -28,6 +28,7 @@ import dev.agwp.server.job.write.SettledPortion;
 import dev.agwp.server.lease.LeaseMapper;
 import dev.agwp.server.lease.integration.IntegrationMapper;
 import dev.agwp.server.operations.DatabaseMapper;
+import dev.agwp.server.operations.SchemaMapper;
 import dev.agwp.server.queue.AfterCommit;
 import dev.agwp.server.queue.HistoryMapper;
 import dev.agwp.server.queue.KnownQueues;
@@ -78,7 +79,7 @@ public final class AgwpDatabase {
     return new Tables(
         List.of(JobMapper.class, ClaimMapper.class, HolderMapper.class, DueJobMapper.class, SearchMapper.class, RestoreMapper.class,
             QueueMapper.class, AttestationMapper.class, KeyMapper.class, TokenMapper.class, AuditMapper.class, WorkerMapper.class,
-            ToolchainMapper.class, LogMapper.class,
+            ToolchainMapper.class, LogMapper.class, SchemaMapper.class,
             LeaseMapper.class, IntegrationMapper.class, RemovedMapper.class, RetentionMapper.class, DatabaseMapper.class, ScheduleMapper.class,
             JobChangeMapper.class, DependencyMapper.class, WebhookMapper.class, BookmarkMapper.class, KeptKeyMapper.class, HistoryMapper.class,
             ArtifactMapper.class, ReuseMapper.class, GateMapper.class, RequestMapper.class, SequenceMapper.class, DeadlineMapper.class,

@@ -1,48 +1,52 @@
 package dev.agwp.server.operations;
 
+import static java.util.stream.Collectors.toMap;
+
+import dev.agwp.server.operations.SchemaObject.Kind;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.DatabaseKind;
-import dev.agwp.server.storage.Migrations;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.sqlite.SQLiteErrorCode;
 
-/** What was done to a database beside its servers, which go on with it: slowly, with wrong counts, or until they come to the place. */
+/** Detects changes that were made to a database outside its servers. */
 public final class Damage {
-  private static final Pattern CREATED = Pattern.compile("(?m)^\\s*create (?:unique |or replace )?(?:index|trigger) (\\w+)");
-  private static final Pattern TABLE = Pattern.compile("(?ms)^create table (\\w+) \\((.*?)^\\)");
-  private static final Pattern UNIQUE_COLUMN = Pattern.compile("(?m)^ +(\\w+) .* unique,?$");
-
   private Damage() {}
 
   /**
-   * The indexes and triggers that are gone, switched off or not valid, each with the migration that has its statement.
+   * Describes each object that is missing or differs from the {@link SchemaFile}, with the statements that repair it. Additional objects are ignored.
    *
-   * @param database whose schema is that of this release
+   * @param database must have been migrated by this release
    */
-  public static Map<String, String> missing(Database database) {
-    Map<String, String> missing = new TreeMap<>();
-    for (String script : database.read(tx -> tx.mapper(DatabaseMapper.class).migrations())) {
-      String file = database.kind().databaseId() + "/" + script;
-      String statements = Migrations.text(file);
-      CREATED.matcher(statements).results().forEach(created -> missing.put(created.group(1), file));
-      if (database.kind() == DatabaseKind.POSTGRESQL) {
-        TABLE.matcher(statements).results().flatMap(table -> keys(table.group(1), table.group(2))).forEach(key -> missing.put(key, file));
-      }
-    }
-    database.read(tx -> tx.mapper(DatabaseMapper.class).indexesAndTriggers()).forEach(missing::remove);
-    return missing;
+  public static List<String> ofSchema(Database database) {
+    List<SchemaObject> expected = SchemaFile.read(database.kind());
+    String[] tables = expected.stream().map(SchemaObject::table).distinct().toArray(String[]::new);
+    List<SchemaObject> actual = database.read(tx -> tx.mapper(SchemaMapper.class).describe(tables));
+    Map<String, SchemaObject> byLabel = actual.stream().collect(toMap(SchemaObject::label, object -> object, (first, second) -> first));
+    return expected.stream()
+        .filter(object -> !actual.contains(object))
+        .filter(object -> object.kind() == Kind.TABLE || byLabel.containsKey("table " + object.table()))
+        .map(object -> describe(object, byLabel.containsKey(object.label()), database.kind() == DatabaseKind.POSTGRESQL))
+        .toList();
   }
 
-  /** The indexes of a table's keys, as PostgreSQL names them. SQLite cannot lose these. */
-  private static Stream<String> keys(String table, String columns) {
-    return Stream.concat(columns.contains("primary key") ? Stream.of(table + "_pkey") : Stream.empty(),
-        UNIQUE_COLUMN.matcher(columns).results().map(column -> table + "_" + column.group(1) + "_key"));
+  private static String describe(SchemaObject expected, boolean exists, boolean isPostgresql) {
+    String problem = expected.label() + (exists ? " differs" : " is missing");
+    String drop = exists ? "drop " + expected.label() + (isPostgresql && expected.kind() == Kind.TRIGGER ? " on " + expected.table() : "") + "; " : "";
+    String repair = switch (expected.kind()) {
+      case TABLE, COLUMN -> "";
+      case CONSTRAINT -> isPostgresql ? "alter table " + expected.table() + " add " + expected.definition() : "";
+      case INDEX -> (drop + expected.definition()).replace(" index ", isPostgresql ? " index concurrently " : " index ");
+      case FUNCTION -> expected.definition();
+      case TRIGGER -> drop + expected.definition();
+    };
+    if (repair.isEmpty()) {
+      return problem + (expected.kind() == Kind.COLUMN ? ", expected `" + expected.definition() + "`" : "");
+    }
+    return problem + ", run `" + repair + ";`";
   }
 
   /** The first thing that SQLite finds wrong with its file, all of which it reads for that. */

@@ -36,12 +36,6 @@ public interface DatabaseMapper {
 
   StalledWork stalledWork();
 
-  /** The files of those that were applied, the oldest first. */
-  List<String> migrations();
-
-  /** The names of those that are in force. */
-  List<String> indexesAndTriggers();
-
   /** The first fault of the file, or "ok". On SQLite alone. */
   String quickCheck();
 

@@ -156,22 +156,6 @@
       from clock
   </select>
 
-  <select id="migrations" resultType="string">
-    select script from schema_history where success and type = 'SQL' order by installed_rank
-  </select>
-
-  <!-- Of the schema that has the jobs, wherever that is in the search path. -->
-  <select id="indexesAndTriggers" resultType="string" databaseId="postgresql">
-    with ours as (select oid, relname from pg_class where relnamespace = (select relnamespace from pg_class where oid = to_regclass('job')))
-    select cast(relname as text) from pg_index join ours on ours.oid = indexrelid where indisvalid
-     union all
-    select cast(tgname as text) from pg_trigger join ours on ours.oid = tgrelid where tgenabled in ('O', 'A')
-  </select>
-
-  <select id="indexesAndTriggers" resultType="string" databaseId="sqlite">
-    select name from sqlite_schema where type in ('index', 'trigger')
-  </select>
-
   <select id="quickCheck" resultType="string" databaseId="sqlite">
     select quick_check from pragma_quick_check limit 1
   </select>

@@ -92,10 +92,8 @@ final class DatabaseChecks {
       return Finding.warning("schema",
           "does not match this release. A server migrates an older schema at start-up. A newer schema needs the release that migrated it.");
     }
-    String missing = Damage.missing(database).entrySet().stream().map(each -> each.getKey() + " (" + each.getValue() + ")")
-        .collect(Collectors.joining(", "));
-    return missing.isEmpty() ? Finding.ok("schema", "matches this release")
-        : Finding.fault("schema", "these indexes or triggers are missing, disabled or invalid: " + missing + ". " + WHEN_DAMAGED);
+    List<String> damage = Damage.ofSchema(database);
+    return damage.isEmpty() ? Finding.ok("schema", "matches this release") : Finding.fault("schema", String.join("; ", damage) + ". " + WHEN_DAMAGED);
   }
 
   private static Finding file(Database database, long mebibytes) {

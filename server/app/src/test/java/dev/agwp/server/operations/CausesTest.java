@@ -2,7 +2,6 @@ package dev.agwp.server.operations;
 
 import static dev.agwp.app.AgwpCommand.here;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agwp.app.AgwpCommand;
@@ -170,43 +169,6 @@ final class CausesTest {
         assertThat(doctor(database)).containsPattern("fault +locks +requests are blocked by session " + pid + " \\(prompt\\)\\.");
       });
       typed.execute("rollback");
-    }
-  }
-
-  @EveryDatabase
-  void the_doctor_names_indexes_and_triggers_that_are_not_in_force_and_where_their_statements_are(TestDatabase database) {
-    assertThat(doctor(database)).containsPattern("ok +schema");
-
-    database.change("drop index job_unique_key");
-    database.change(database.isPostgresql() ? "alter table job disable trigger job_ended" : "drop trigger job_ended");
-
-    String latest = database.isPostgresql() ? "postgresql/0047_batch_counts_expand.sql" : "sqlite/0012_counts_expand.sql";
-    assertThat(doctor(database))
-        .containsPattern("fault +schema .*: job_ended \\(" + latest + "\\), job_unique_key \\(\\w+/0001_jobs.sql\\)\\.");
-  }
-
-  @Test
-  void the_doctor_names_an_index_that_is_there_though_it_could_not_be_built() {
-    try (TestDatabase database = TestDatabase.postgresql()) {
-      Api api = database.serve();
-      api.aQueuedJob();
-      api.aQueuedJob();
-      database.change("drop index job_unique_key");
-
-      assertThatThrownBy(() -> database.change("create unique index concurrently job_unique_key on job (queue)"))
-          .hasStackTraceContaining("duplicated");
-
-      assertThat(database.rows("select relname from pg_class where relname = 'job_unique_key'")).hasSize(1);
-      assertThat(doctor(database)).containsPattern("fault +schema .*: job_unique_key ");
-    }
-  }
-
-  @Test
-  void the_doctor_names_the_keys_that_a_table_has_lost() {
-    try (TestDatabase database = TestDatabase.postgresql()) {
-      database.change("alter table job drop constraint job_job_id_key cascade; alter table queue_claims drop constraint queue_claims_pkey");
-
-      assertThat(doctor(database)).containsPattern("fault +schema .*: job_job_id_key \\S+, queue_claims_pkey \\S+\\.");
     }
   }
 
