@@ -1,7 +1,7 @@
 import uuid
 
 from django.db import models
-from django.db.models.functions import Now
+from django.db.models.functions import Now, Substr
 
 
 class OutboxRow(models.Model):
@@ -15,4 +15,8 @@ class OutboxRow(models.Model):
 
     class Meta:
         db_table = "agwp_outbox"
-        indexes = (models.Index(name="agwp_outbox_unsent", fields=["position"], condition=models.Q(error__isnull=True)),)
+        indexes = (
+            models.Index(name="agwp_outbox_unsent", fields=["position"], condition=models.Q(error__isnull=True)),
+            # The relay finds the rows of a halted sequence by the start of their error.
+            models.Index(Substr("error", 1, 24), name="agwp_outbox_halts", condition=models.Q(error__isnull=False)),
+        )

@@ -9,3 +9,4 @@ create table if not exists agwp_outbox (
   error text
 );
 create index if not exists agwp_outbox_unsent on agwp_outbox (position) where error is null;
+create index if not exists agwp_outbox_halts on agwp_outbox (substring(error, 1, 24)) where error is not null;
