@@ -4642,8 +4642,8 @@ components:
           minimum: 1
           maximum: 1000000
           description: |
-            How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
-            In the `sequence_mode` `wait`, the default is 14, which retries for at least an hour.
+            How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, or to 14 in the `sequence_mode` `wait`,
+            which retries for at least an hour. A scheduled run gets 14 only with `halt_on_failure`. A queue's default overrides both.
           x-server-default: 5
           x-protobuf-data-type: uint32
           x-protobuf-index: 5
@@ -4872,8 +4872,8 @@ components:
           type: boolean
           description: |
             Whether the later jobs of the `sequence_key` wait for an operator if this job dies or completes with the outcome `failed`. The halt
-            ends with retryJob, rerunJob or skipJob, or with a later job in the `sequence_mode` `replace` or `cancel`. Requires a `sequence_key`
-            and the mode `wait`. Defaults to true, except in the job of a schedule.
+            ends with retryJob, rerunJob or skipJob, or with a later job in the `sequence_mode` `replace` or `cancel`. True requires a
+            `sequence_key` and the mode `wait`. Defaults to true in that mode, except in the job of a schedule.
           x-protobuf-index: 28
           x-since: 2.0.0
       example:
@@ -7762,7 +7762,7 @@ components:
           maximum: 1000000
           x-protobuf-data-type: uint32
           description: |
-            The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the default of 5. Unchanged if omitted.
+            The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the defaults of enqueueJob. Unchanged if omitted.
           x-protobuf-index: 15
           x-since: 1.7.0
         dead_letter_queue:

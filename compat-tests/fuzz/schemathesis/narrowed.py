@@ -23,7 +23,7 @@ RULES_IN_WORDS = [
     (r"sequence_(mode|version) requires sequence_key", "`sequence_mode` and `sequence_version` require this field"),
     (r"after can be combined with sequence_key only", "`after` can be combined only with `cancel`"),
     (r"max_delay_seconds requires the sequence_mode replace", "Requires the `sequence_mode` `replace`"),
-    (r"halt_on_failure requires", "Requires a `sequence_key` and the mode `wait`"),
+    (r"halt_on_failure requires", "True requires a `sequence_key` and the mode `wait`"),
     (r"delay_seconds cannot be combined with run_at", "by the database clock, and cannot be combined with it"),
     (r"start_by must not be before run_at", "Must not be before `run_at`"),
     (r"^job\.\w+ must be omitted: it cannot apply", "nor `request_id`, `sequence_version`, `max_delay_seconds`, `start_by` or `delay_seconds`"),

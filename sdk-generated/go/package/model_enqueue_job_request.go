@@ -14,7 +14,7 @@ type EnqueueJobRequest struct {
 	Priority *int32 `json:"priority,omitempty"`
 	// The earliest time at which the job can be claimed, by the database clock, in the years 1 to 9999. Defaults to now.
 	RunAt *time.Time `json:"run_at,omitempty"`
-	// How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
+	// How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, or to 14 in the `sequence_mode` `wait`, which retries for at least an hour. A scheduled run gets 14 only with `halt_on_failure`. A queue's default overrides both.
 	MaxAttempts *uint64 `json:"max_attempts,omitempty"`
 	// A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that job is returned instead. If both jobs have a `type` and the types differ, the call returns `already_exists`.
 	UniqueKey *string `json:"unique_key,omitempty"`
@@ -48,7 +48,7 @@ type EnqueueJobRequest struct {
 	RequestId *string `json:"request_id,omitempty"`
 	// The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing. `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.
 	SequenceKey *string `json:"sequence_key,omitempty"`
-	// What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries, whether they pass or not. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
+	// What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries; see `halt_on_failure`. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
 	SequenceMode *SequenceMode `json:"sequence_mode,omitempty"`
 	// The version of the job's input, 0 to 9007199254740991. A version below the highest of the `sequence_key` is rejected with the reason `superseded`, so a late request cannot cancel newer work. The highest version is kept until all jobs of the sequence have finished and retention has deleted the last one.
 	SequenceVersion *uint64 `json:"sequence_version,omitempty"`
@@ -60,6 +60,8 @@ type EnqueueJobRequest struct {
 	DelaySeconds *int32 `json:"delay_seconds,omitempty"`
 	// The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
 	Type *string `json:"type,omitempty"`
+	// Whether the later jobs of the `sequence_key` wait for an operator if this job dies or completes with the outcome `failed`. The halt ends with retryJob, rerunJob or skipJob, or with a later job in the `sequence_mode` `replace` or `cancel`. True requires a `sequence_key` and the mode `wait`. Defaults to true in that mode, except in the job of a schedule.
+	HaltOnFailure *bool `json:"halt_on_failure,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -95,6 +97,7 @@ func (m EnqueueJobRequest) plain() any {
 		StartBy              *time.Time         `json:"start_by,omitempty"`
 		DelaySeconds         *int32             `json:"delay_seconds,omitempty"`
 		Type                 *string            `json:"type,omitempty"`
+		HaltOnFailure        *bool              `json:"halt_on_failure,omitempty"`
 		Payload              *Object            `json:"payload,omitempty"`
 	}{
 		Queue:                m.Queue,
@@ -124,6 +127,7 @@ func (m EnqueueJobRequest) plain() any {
 		StartBy:              m.StartBy,
 		DelaySeconds:         m.DelaySeconds,
 		Type:                 m.Type,
+		HaltOnFailure:        m.HaltOnFailure,
 	}
 }
 

@@ -58,7 +58,7 @@ type Job struct {
 	AttestationKeyId *string `json:"attestation_key_id,omitempty"`
 	// Jobs in the queue that share this key are claimed one at a time, or up to the queue's per-key limit.
 	ConcurrencyKey *string `json:"concurrency_key,omitempty"`
-	// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
+	// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `halted` that an earlier job halts it, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
 	WaitingFor *string `json:"waiting_for,omitempty"`
 	// The trace in which the job was enqueued, in W3C Trace Context `traceparent` format. A worker that continues this trace appears in the same trace as the producer.
 	Traceparent *string `json:"traceparent,omitempty"`
@@ -110,6 +110,10 @@ type Job struct {
 	ParentId *string `json:"parent_id,omitempty"`
 	// The kind of work, by which a worker selects the handler. Absent if the producer did not set it.
 	Type *string `json:"type,omitempty"`
+	// Whether the job halts its sequence if it dies or fails. Present only in the `sequence_mode` `wait`.
+	HaltOnFailure *bool `json:"halt_on_failure,omitempty"`
+	// True while this dead or failed job halts its sequence, and absent otherwise. Returned only by getJob. End the halt with retryJob, rerunJob or skipJob.
+	HaltsSequence *bool `json:"halts_sequence,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -169,6 +173,8 @@ func (m Job) plain() any {
 		DelaySeconds         *int32     `json:"delay_seconds,omitempty"`
 		ParentId             *string    `json:"parent_id,omitempty"`
 		Type                 *string    `json:"type,omitempty"`
+		HaltOnFailure        *bool      `json:"halt_on_failure,omitempty"`
+		HaltsSequence        *bool      `json:"halts_sequence,omitempty"`
 		Payload              *Object    `json:"payload,omitempty"`
 		Result               *Object    `json:"result,omitempty"`
 	}{
@@ -224,6 +230,8 @@ func (m Job) plain() any {
 		DelaySeconds:         m.DelaySeconds,
 		ParentId:             m.ParentId,
 		Type:                 m.Type,
+		HaltOnFailure:        m.HaltOnFailure,
+		HaltsSequence:        m.HaltsSequence,
 	}
 }
 

@@ -62,6 +62,8 @@ type Queue struct {
 	Demand *int32 `json:"demand,omitempty"`
 	// Like `oldest_claimable_age_seconds`, but without the jobs that wait for a limit of their `concurrency_key`. Absent if there are no others.
 	OldestReadyAgeSeconds *uint64 `json:"oldest_ready_age_seconds,omitempty"`
+	// How many sequences of the queue a dead or failed job halts. Absent if there are none. listJobs finds them by `halts_sequence`.
+	HaltedSequences *uint64 `json:"halted_sequences,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -100,6 +102,7 @@ func (m Queue) plain() any {
 		RateLimitPerKeyPeriodSeconds *int32     `json:"rate_limit_per_key_period_seconds,omitempty"`
 		Demand                       *int32     `json:"demand,omitempty"`
 		OldestReadyAgeSeconds        *uint64    `json:"oldest_ready_age_seconds,omitempty"`
+		HaltedSequences              *uint64    `json:"halted_sequences,omitempty"`
 	}{
 		Queue:                        m.Queue,
 		Paused:                       m.Paused,
@@ -130,6 +133,7 @@ func (m Queue) plain() any {
 		RateLimitPerKeyPeriodSeconds: m.RateLimitPerKeyPeriodSeconds,
 		Demand:                       m.Demand,
 		OldestReadyAgeSeconds:        m.OldestReadyAgeSeconds,
+		HaltedSequences:              m.HaltedSequences,
 	}
 }
 

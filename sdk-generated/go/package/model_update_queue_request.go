@@ -32,7 +32,7 @@ type UpdateQueueRequest struct {
 	RetryDelayMaxSeconds *int32 `json:"retry_delay_max_seconds,omitempty"`
 	// Comma-separated failJob `reason` values that make a job `dead` immediately, at most 4096 characters. An empty string means none. Unchanged if omitted.
 	NonRetryableReasons *string `json:"non_retryable_reasons,omitempty"`
-	// The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the default of 5. Unchanged if omitted.
+	// The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the defaults of enqueueJob. Unchanged if omitted.
 	MaxAttempts *uint64 `json:"max_attempts,omitempty"`
 	// Another queue that receives a copy of each job that becomes `dead`, at most 128 characters of `A-Z a-z 0-9 . _ : -`. An empty string means none. The copy has the same payload, priority, subject, labels and trace, and refers to the original in `dead_letter_of`. The original remains and can be retried. A copy that dies is not copied again. Setting this field also requires the `enqueue` scope. Unchanged if omitted.
 	DeadLetterQueue *string `json:"dead_letter_queue,omitempty"`

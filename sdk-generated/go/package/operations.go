@@ -797,6 +797,8 @@ type CountJobsQuery struct {
 	IsRerun *bool `json:"is_rerun,omitempty"`
 	// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
 	Type *string `json:"type,omitempty"`
+	// If true, only dead or failed jobs that halt their sequence. If false, only other jobs.
+	HaltsSequence *bool `json:"halts_sequence,omitempty"`
 }
 
 /*
@@ -1207,6 +1209,8 @@ type ListJobsQuery struct {
 	IsRerun *bool `json:"is_rerun,omitempty"`
 	// Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
 	Type *string `json:"type,omitempty"`
+	// If true, only dead or failed jobs that halt their sequence. If false, only other jobs.
+	HaltsSequence *bool `json:"halts_sequence,omitempty"`
 }
 
 /*
@@ -1283,7 +1287,7 @@ Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names t
 change.
 
 Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again
-behind the copy. Jobs that a user cancelled stay cancelled.
+behind the copy. Jobs that a user cancelled stay cancelled. If the original halts its sequence, the copy takes its place in it.
 
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
@@ -1316,7 +1320,7 @@ func (c *Client) RerunJob(ctx context.Context, jobId string) (*Job, error) {
 RetryJob: Retry a dead or cancelled job.
 
 Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one.
-`attempts` is not reset.
+`attempts` is not reset. A job that halts its sequence keeps its place in it.
 
 jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
 
@@ -1343,6 +1347,31 @@ func (c *Client) RetryJob(ctx context.Context, jobId string) (*Job, error) {
 		id:     "retryJob",
 		method: http.MethodPost,
 		path:   pathOf("/v1/jobs/{job_id}/retry", jobId),
+	})
+}
+
+/*
+SkipJob: Let a sequence continue after a failed job.
+
+Ends the halt that a dead or failed job has caused, so that the later jobs of its `sequence_key` run without it. The job itself does
+not change, and retention may delete it afterwards.
+
+jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+
+If the response is lost, the request is not retried; read the current state to see whether it took effect.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `operate` scope.
+  - invalid_argument: The `job_id` in the path is malformed.
+  - not_found: No job has this ID.
+  - failed_precondition: The job does not halt a sequence.
+*/
+func (c *Client) SkipJob(ctx context.Context, jobId string) (*Job, error) {
+	return call[Job](ctx, c.transport, operation{
+		id:     "skipJob",
+		method: http.MethodPost,
+		path:   pathOf("/v1/jobs/{job_id}/skip", jobId),
 	})
 }
 

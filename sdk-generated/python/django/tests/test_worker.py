@@ -107,6 +107,10 @@ class TaskTest(unittest.TestCase):
         by_backend, by_job = enqueue_elsewhere(tasks.fail_first, False), enqueue_elsewhere(tasks.fail, "", max_attempts=2)
         self.assertEqual([("SUCCESSFUL", 2), ("FAILED", 2)], [(finished(result).status, result.attempts) for result in (by_backend, by_job)])
 
+    def test_job_in_a_sequence_has_the_attempts_of_its_tasks_backend(self):
+        result = finished(enqueue_elsewhere(tasks.fail, "", sequence_key="order"))
+        self.assertEqual(("FAILED", 1), (result.status, result.attempts))
+
     def test_job_without_a_type_or_with_another_payload_is_dead(self):
         for path, job_type, payload in (
             ("no type", None, None),

@@ -17,7 +17,7 @@ from agwp._job_type import JobType, request_with
 from agwp._memory_steps import MemorySteps
 from agwp._outcome import Outcome
 from agwp._router import AsyncHandler, Handler
-from agwp._server_limits import storable, violation
+from agwp._server_limits import default_attempts, storable, violation
 from agwp._worker.claim import Claim, ClaimedJob, claim_of, steps_of
 from agwp._worker.heartbeats import Heartbeats
 from agwp._worker.log import LogUploader
@@ -85,8 +85,10 @@ def claimed_job(
     else:
         request = job_type.request(payload)
     now = datetime.now(timezone.utc)
-    claimed = {"job_id": str(uuid.uuid4()), "state": "claimed", "priority": 0, "attempts": 1, "max_attempts": 5, "claimed_by": "local|test"}
-    job = Job.model_validate({**claimed, "run_at": now, "created_at": now, "updated_at": now, **json.loads(request.to_json()), **fields})
+    claimed = {"job_id": str(uuid.uuid4()), "state": "claimed", "priority": 0, "attempts": 1, "claimed_by": "local|test"}
+    given: dict[str, Any] = {**json.loads(request.to_json()), **fields}
+    given.setdefault("max_attempts", default_attempts(given.get("sequence_key"), given.get("sequence_mode")))
+    job = Job.model_validate({**claimed, "run_at": now, "created_at": now, "updated_at": now, **given})
     # A claim that is never started uses neither a client nor heartbeats.
     claim = Claim(cast(Client, None), job, "test", 60, cast(Heartbeats, None))
     claim.log = _MemoryLog()

@@ -24,6 +24,7 @@ class JobOptions(TypedDict, total=False):
     after: list[str] | None
     concurrency_key: str | None
     delay_seconds: int | None
+    halt_on_failure: bool | None
     labels: list[str] | None
     max_attempts: int | None
     max_delay_seconds: int | None

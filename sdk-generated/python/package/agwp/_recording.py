@@ -15,6 +15,7 @@ from agwp._connection import Breaker
 from agwp._enqueueing import jobs_in
 from agwp._generated.messages import EnqueueJobRequest, Job
 from agwp._job_type import JobType
+from agwp._server_limits import default_attempts
 from agwp._server_version import Response
 from agwp._token import Bearer
 from agwp._transport import Transport
@@ -44,7 +45,8 @@ class _MemoryTransport(Transport):
 
 def _queued(request: dict[str, Any]) -> dict[str, Any]:
     now = datetime.now(timezone.utc).isoformat()
-    defaults = {"job_id": str(uuid.uuid4()), "state": "queued", "priority": 0, "attempts": 0, "max_attempts": 5}
+    max_attempts = default_attempts(request.get("sequence_key"), request.get("sequence_mode"))
+    defaults = {"job_id": str(uuid.uuid4()), "state": "queued", "priority": 0, "attempts": 0, "max_attempts": max_attempts}
     sent = {field: value for field, value in request.items() if field in Job.model_fields}
     return {**defaults, "run_at": now, "created_at": now, "updated_at": now, **sent}
 

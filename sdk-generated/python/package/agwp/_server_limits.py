@@ -35,6 +35,17 @@ def require_enqueueable(request: EnqueueJobRequest) -> None:
         raise ValueError("delay_seconds cannot be combined with run_at")
     if request.max_delay_seconds is not None and fields.get("sequence_mode") != "replace":
         raise ValueError("max_delay_seconds requires the sequence_mode replace")
+    if request.halt_on_failure and not _in_mode_wait(request.sequence_key, request.sequence_mode):
+        raise ValueError("halt_on_failure requires sequence_key and the sequence_mode wait")
+
+
+def default_attempts(sequence_key: str | None, sequence_mode: str | None) -> int:
+    """Returns the ``max_attempts`` of a job if neither its request nor its queue sets them."""
+    return 14 if _in_mode_wait(sequence_key, sequence_mode) else 5
+
+
+def _in_mode_wait(sequence_key: str | None, sequence_mode: str | None) -> bool:
+    return sequence_key is not None and sequence_mode in (None, "wait")
 
 
 def storable(outcome: Outcome) -> Outcome:

@@ -222,6 +222,13 @@ class RecordingTest(unittest.TestCase):
         client.clear()
         self.assertEqual([], client.requests)
 
+    def test_jobs_in_the_mode_wait_default_to_14_attempts(self) -> None:
+        keyed = agwp.JobType("q", Pair, sequence_key="k")
+        requests = [keyed.request(PAIR), keyed.request(PAIR, sequence_mode="wait"), keyed.request(PAIR, sequence_mode="replace")]
+        jobs = RecordingClient().enqueue_jobs(jobs=[*requests, keyed.request(PAIR, sequence_key=None)]).jobs
+        self.assertEqual([14, 14, 5, 5], [job.max_attempts for job in jobs])
+        self.assertEqual(14, claimed_job(keyed, PAIR).job.max_attempts)
+
     def test_invalid_requests_and_other_operations_are_errors(self) -> None:
         client = RecordingClient()
         self.assertRaises(ValueError, client.enqueue_job, queue="no spaces")

@@ -198,6 +198,8 @@ class EncodingTest(unittest.TestCase):
             ("", {"unique_key": "a\0"}, r"unique_key: it contains U\+0000"),
             ("", {"retry_delay_max_seconds": 5}, "requires retry_delay_seconds"),
             ("", {"max_delay_seconds": 5}, "requires the sequence_mode replace"),
+            ("", {"halt_on_failure": True}, "requires sequence_key and the sequence_mode wait"),
+            ("", {"halt_on_failure": True, "sequence_key": "k", "sequence_mode": "cancel"}, "requires sequence_key and the sequence_mode wait"),
             ("", {"delay_seconds": 5, "run_at": datetime.now(timezone.utc)}, "cannot be combined"),
         ):
             with self.subTest(message), self.assertRaisesRegex(ValueError, message):

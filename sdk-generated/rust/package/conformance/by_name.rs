@@ -137,6 +137,7 @@ pub(crate) async fn call(client: &Client, order: &Order) -> Told {
             let call = order.with::<_, String>(call, "rerun_of", |call, value| call.rerun_of(value))?;
             let call = order.with::<_, bool>(call, "is_rerun", |call, value| call.is_rerun(value))?;
             let call = order.with::<_, String>(call, "type", |call, value| call.r#type(value))?;
+            let call = order.with::<_, bool>(call, "halts_sequence", |call, value| call.halts_sequence(value))?;
             json(&call.await?)
         }
         "enqueueJob" => {
@@ -207,6 +208,7 @@ pub(crate) async fn call(client: &Client, order: &Order) -> Told {
             let call = order.with::<_, String>(call, "rerun_of", |call, value| call.rerun_of(value))?;
             let call = order.with::<_, bool>(call, "is_rerun", |call, value| call.is_rerun(value))?;
             let call = order.with::<_, String>(call, "type", |call, value| call.r#type(value))?;
+            let call = order.with::<_, bool>(call, "halts_sequence", |call, value| call.halts_sequence(value))?;
             json(&call.await?)
         }
         "releaseJob" => {
@@ -219,6 +221,10 @@ pub(crate) async fn call(client: &Client, order: &Order) -> Told {
         }
         "retryJob" => {
             let call = client.retry_job(order.in_path(1));
+            json(&call.await?)
+        }
+        "skipJob" => {
+            let call = client.skip_job(order.in_path(1));
             json(&call.await?)
         }
         "acquireLease" => {

@@ -922,7 +922,7 @@ does not count against `max_attempts`. `attempts` keeps its value, because it ne
 change.
 
 Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again
-behind the copy. Jobs that a user cancelled stay cancelled.
+behind the copy. Jobs that a user cancelled stay cancelled. If the original halts its sequence, the copy takes its place in it.
 "##]
     ///
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -949,7 +949,7 @@ behind the copy. Jobs that a user cancelled stay cancelled.
     /// Retry a dead or cancelled job.
     ///
     #[doc = r##"Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one.
-`attempts` is not reset.
+`attempts` is not reset. A job that halts its sequence keeps its place in it.
 "##]
     ///
     /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -972,6 +972,30 @@ behind the copy. Jobs that a user cancelled stay cancelled.
     #[doc = r##"- `already_exists`: Another unfinished job in this queue has the same `unique_key`."##]
     pub fn retry_job(&self, job_id: impl AsRef<str>) -> RetryJob {
         RetryJob(Call::new(self, "retryJob", Method::POST, "/v1/jobs/{job_id}/retry", &[job_id.as_ref()]).repeat(Repeat::Never))
+    }
+
+    /// Let a sequence continue after a failed job.
+    ///
+    #[doc = r##"Ends the halt that a dead or failed job has caused, so that the later jobs of its `sequence_key` run without it. The job itself does
+not change, and retention may delete it afterwards.
+"##]
+    ///
+    /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+    ///
+    /// If the response is lost, the request is not retried; read the current state to see whether it took effect.
+    ///
+    /// # Errors
+    ///
+    /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
+    /// or one of these:
+    ///
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `operate` scope."##]
+    #[doc = r##"- `invalid_argument`: The `job_id` in the path is malformed."##]
+    #[doc = r##"- `not_found`: No job has this ID."##]
+    #[doc = r##"- `failed_precondition`: The job does not halt a sequence."##]
+    pub fn skip_job(&self, job_id: impl AsRef<str>) -> SkipJob {
+        SkipJob(Call::new(self, "skipJob", Method::POST, "/v1/jobs/{job_id}/skip", &[job_id.as_ref()]).repeat(Repeat::Never))
     }
 
     /// Acquire an exclusive lease on paths.
@@ -2406,6 +2430,11 @@ impl CountJobs {
         Self(self.0.parameter("type", [r#type.into()]))
     }
 
+    /// If true, only dead or failed jobs that halt their sequence. If false, only other jobs.
+    pub fn halts_sequence(self, halts_sequence: bool) -> Self {
+        Self(self.0.parameter("halts_sequence", [halts_sequence.to_string()]))
+    }
+
     /// Streams all items, fetching pages on demand.
     pub fn items(self) -> Paged<JobGroup> {
         self.pages().items(|page| page.groups)
@@ -2852,6 +2881,11 @@ impl ListJobs {
         Self(self.0.parameter("type", [r#type.into()]))
     }
 
+    /// If true, only dead or failed jobs that halt their sequence. If false, only other jobs.
+    pub fn halts_sequence(self, halts_sequence: bool) -> Self {
+        Self(self.0.parameter("halts_sequence", [halts_sequence.to_string()]))
+    }
+
     /// Streams all items, fetching pages on demand.
     pub fn items(self) -> Paged<Job> {
         self.pages().items(|page| page.jobs)
@@ -2952,6 +2986,32 @@ impl RetryJob {
 }
 
 impl IntoFuture for RetryJob {
+    type Output = Result<Job, Error>;
+    type IntoFuture = Answer<Job>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        self.0.json()
+    }
+}
+
+/// The call that [`Client::skip_job`] returns. It resolves to [`Job`].
+#[derive(Clone, Debug)]
+#[must_use = "a call is sent only when it is awaited"]
+pub struct SkipJob(Call);
+
+impl SkipJob {
+    /// Overrides [`ClientBuilder::timeout`](crate::ClientBuilder::timeout) for this call.
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self(self.0.timeout(timeout))
+    }
+
+    /// Overrides [`ClientBuilder::tries_max`](crate::ClientBuilder::tries_max) for this call.
+    pub fn tries_max(self, tries: u32) -> Self {
+        Self(self.0.tries_max(tries))
+    }
+}
+
+impl IntoFuture for SkipJob {
     type Output = Result<Job, Error>;
     type IntoFuture = Answer<Job>;
 

@@ -346,7 +346,7 @@ pub struct AuditEvent {
     /// The position of the event in the log, 1 to 9007199254740991, with no gaps.
     #[serde(rename = "seq")]
     pub seq: u64,
-    /// The event kind: `job_enqueued`, `job_claimed`, `job_heartbeat`, `job_completed`, `job_failed`, `job_released`, `job_cancelled`, `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added`, `key_revoked`, `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried), `integration_refused`, `database_restored`, `jobs_removed`, `records_removed` (attestations, leases, integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs), `job_moved`, `webhook_updated`, `webhook_removed` and `job_step_saved`. Later releases may add values. If the server does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
+    /// The event kind: `job_enqueued`, `job_claimed`, `job_heartbeat`, `job_completed`, `job_failed`, `job_released`, `job_cancelled`, `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added`, `key_revoked`, `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried), `integration_refused`, `database_restored`, `jobs_removed`, `records_removed` (attestations, leases, integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs), `job_moved`, `webhook_updated`, `webhook_removed`, `job_step_saved` and `job_skipped`. Later releases may add values. If the server does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
     #[serde(rename = "kind", default, skip_serializing_if = "Option::is_none")]
     pub kind: Option<String>,
     /// When the change was made, by the database clock. Concurrent changes can appear in either order.
@@ -1027,7 +1027,7 @@ pub struct EnqueueJobRequest {
     /// The earliest time at which the job can be claimed, by the database clock, in the years 1 to 9999. Defaults to now.
     #[serde(rename = "run_at", default, skip_serializing_if = "Option::is_none")]
     pub run_at: Option<Timestamp>,
-    /// How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
+    /// How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, or to 14 in the `sequence_mode` `wait`, which retries for at least an hour. A scheduled run gets 14 only with `halt_on_failure`. A queue's default overrides both.
     #[serde(rename = "max_attempts", default, skip_serializing_if = "Option::is_none")]
     pub max_attempts: Option<u64>,
     /// A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that job is returned instead. If both jobs have a `type` and the types differ, the call returns `already_exists`.
@@ -1078,7 +1078,7 @@ pub struct EnqueueJobRequest {
     /// The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing. `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.
     #[serde(rename = "sequence_key", default, skip_serializing_if = "Option::is_none")]
     pub sequence_key: Option<String>,
-    /// What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries, whether they pass or not. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
+    /// What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries; see `halt_on_failure`. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
     #[serde(rename = "sequence_mode", default, skip_serializing_if = "Option::is_none")]
     pub sequence_mode: Option<SequenceMode>,
     /// The version of the job's input, 0 to 9007199254740991. A version below the highest of the `sequence_key` is rejected with the reason `superseded`, so a late request cannot cancel newer work. The highest version is kept until all jobs of the sequence have finished and retention has deleted the last one.
@@ -1096,6 +1096,9 @@ pub struct EnqueueJobRequest {
     /// The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
     #[serde(rename = "type", default, skip_serializing_if = "Option::is_none")]
     pub r#type: Option<String>,
+    /// Whether the later jobs of the `sequence_key` wait for an operator if this job dies or completes with the outcome `failed`. The halt ends with retryJob, rerunJob or skipJob, or with a later job in the `sequence_mode` `replace` or `cancel`. True requires a `sequence_key` and the mode `wait`. Defaults to true in that mode, except in the job of a schedule.
+    #[serde(rename = "halt_on_failure", default, skip_serializing_if = "Option::is_none")]
+    pub halt_on_failure: Option<bool>,
 }
 
 impl EnqueueJobRequest {
@@ -1130,6 +1133,7 @@ impl EnqueueJobRequest {
             start_by: None,
             delay_seconds: None,
             r#type: None,
+            halt_on_failure: None,
         }
     }
 
@@ -1154,7 +1158,7 @@ impl EnqueueJobRequest {
         self
     }
 
-    /// How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
+    /// How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, or to 14 in the `sequence_mode` `wait`, which retries for at least an hour. A scheduled run gets 14 only with `halt_on_failure`. A queue's default overrides both.
     #[must_use]
     pub fn max_attempts(mut self, max_attempts: u64) -> Self {
         self.max_attempts = Some(max_attempts);
@@ -1273,7 +1277,7 @@ impl EnqueueJobRequest {
         self
     }
 
-    /// What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries, whether they pass or not. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
+    /// What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries; see `halt_on_failure`. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
     #[must_use]
     pub fn sequence_mode(mut self, sequence_mode: SequenceMode) -> Self {
         self.sequence_mode = Some(sequence_mode);
@@ -1312,6 +1316,13 @@ impl EnqueueJobRequest {
     #[must_use]
     pub fn r#type(mut self, r#type: impl Into<String>) -> Self {
         self.r#type = Some(r#type.into());
+        self
+    }
+
+    /// Whether the later jobs of the `sequence_key` wait for an operator if this job dies or completes with the outcome `failed`. The halt ends with retryJob, rerunJob or skipJob, or with a later job in the `sequence_mode` `replace` or `cancel`. True requires a `sequence_key` and the mode `wait`. Defaults to true in that mode, except in the job of a schedule.
+    #[must_use]
+    pub fn halt_on_failure(mut self, halt_on_failure: bool) -> Self {
+        self.halt_on_failure = Some(halt_on_failure);
         self
     }
 }
@@ -2242,7 +2253,7 @@ pub struct Job {
     /// Jobs in the queue that share this key are claimed one at a time, or up to the queue's per-key limit.
     #[serde(rename = "concurrency_key", default, skip_serializing_if = "Option::is_none")]
     pub concurrency_key: Option<String>,
-    /// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
+    /// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `halted` that an earlier job halts it, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
     #[serde(rename = "waiting_for", default, skip_serializing_if = "Option::is_none")]
     pub waiting_for: Option<JobWait>,
     /// The trace in which the job was enqueued, in W3C Trace Context `traceparent` format. A worker that continues this trace appears in the same trace as the producer.
@@ -2320,6 +2331,12 @@ pub struct Job {
     /// The kind of work, by which a worker selects the handler. Absent if the producer did not set it.
     #[serde(rename = "type", default, skip_serializing_if = "Option::is_none")]
     pub r#type: Option<String>,
+    /// Whether the job halts its sequence if it dies or fails. Present only in the `sequence_mode` `wait`.
+    #[serde(rename = "halt_on_failure", default, skip_serializing_if = "Option::is_none")]
+    pub halt_on_failure: Option<bool>,
+    /// True while this dead or failed job halts its sequence, and absent otherwise. Returned only by getJob. End the halt with retryJob, rerunJob or skipJob.
+    #[serde(rename = "halts_sequence", default, skip_serializing_if = "Option::is_none")]
+    pub halts_sequence: Option<bool>,
     /// Fields from a newer server that this SDK does not know.
     #[serde(flatten)]
     pub unknown_fields: serde_json::Map<String, serde_json::Value>,
@@ -2991,6 +3008,9 @@ pub struct Queue {
     /// Like `oldest_claimable_age_seconds`, but without the jobs that wait for a limit of their `concurrency_key`. Absent if there are no others.
     #[serde(rename = "oldest_ready_age_seconds", default, skip_serializing_if = "Option::is_none")]
     pub oldest_ready_age_seconds: Option<u64>,
+    /// How many sequences of the queue a dead or failed job halts. Absent if there are none. listJobs finds them by `halts_sequence`.
+    #[serde(rename = "halted_sequences", default, skip_serializing_if = "Option::is_none")]
+    pub halted_sequences: Option<u64>,
     /// Fields from a newer server that this SDK does not know.
     #[serde(flatten)]
     pub unknown_fields: serde_json::Map<String, serde_json::Value>,
@@ -3610,7 +3630,7 @@ pub struct UpdateQueueRequest {
     /// Comma-separated failJob `reason` values that make a job `dead` immediately, at most 4096 characters. An empty string means none. Unchanged if omitted.
     #[serde(rename = "non_retryable_reasons", default, skip_serializing_if = "Option::is_none")]
     pub non_retryable_reasons: Option<String>,
-    /// The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the default of 5. Unchanged if omitted.
+    /// The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the defaults of enqueueJob. Unchanged if omitted.
     #[serde(rename = "max_attempts", default, skip_serializing_if = "Option::is_none")]
     pub max_attempts: Option<u64>,
     /// Another queue that receives a copy of each job that becomes `dead`, at most 128 characters of `A-Z a-z 0-9 . _ : -`. An empty string means none. The copy has the same payload, priority, subject, labels and trace, and refers to the original in `dead_letter_of`. The original remains and can be retried. A copy that dies is not copied again. Setting this field also requires the `enqueue` scope. Unchanged if omitted.
@@ -3764,7 +3784,7 @@ impl UpdateQueueRequest {
         self
     }
 
-    /// The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the default of 5. Unchanged if omitted.
+    /// The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the defaults of enqueueJob. Unchanged if omitted.
     #[must_use]
     pub fn max_attempts(mut self, max_attempts: u64) -> Self {
         self.max_attempts = Some(max_attempts);

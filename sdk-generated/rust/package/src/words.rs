@@ -166,7 +166,7 @@ macro_rules! JobOutcome {
 }
 
 JobWait! {
-    /// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
+    /// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `halted` that an earlier job halts it, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
     pub enum JobWait {
         RunAt = "run_at",
         Paused = "paused",
@@ -177,6 +177,7 @@ JobWait! {
         Sequence = "sequence",
         Children = "children",
         RateLimitPerKey = "rate_limit_per_key",
+        Halted = "halted",
     }
 }
 macro_rules! JobWait {

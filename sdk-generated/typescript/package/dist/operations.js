@@ -706,7 +706,7 @@ export class Operations {
             response: 'CountJobsResponse',
             request: (parameters) => new apis.JobsApi().countJobsRequestOpts(parameters),
             path: {},
-            parameters: { groupBy: {}, queue: {}, state: {}, pageToken: {}, labels: {}, worker: {}, outcome: {}, errorReason: {}, text: {}, createdAfter: {}, createdBefore: {}, name: {}, uniqueKey: {}, concurrencyKey: {}, sequenceKey: {}, idSuffix: {}, parentId: {}, nameContains: {}, rerunOf: {}, isRerun: {}, type: {}, },
+            parameters: { groupBy: {}, queue: {}, state: {}, pageToken: {}, labels: {}, worker: {}, outcome: {}, errorReason: {}, text: {}, createdAfter: {}, createdBefore: {}, name: {}, uniqueKey: {}, concurrencyKey: {}, sequenceKey: {}, idSuffix: {}, parentId: {}, nameContains: {}, rerunOf: {}, isRerun: {}, type: {}, haltsSequence: {}, },
             query,
             options,
         }, messages.CountJobsResponseFromJSON, page);
@@ -1045,7 +1045,7 @@ export class Operations {
             response: 'ListJobsResponse',
             request: (parameters) => new apis.JobsApi().listJobsRequestOpts(parameters),
             path: {},
-            parameters: { queue: {}, state: {}, pageSize: {}, pageToken: {}, labels: {}, worker: {}, outcome: {}, errorReason: {}, text: {}, createdAfter: {}, createdBefore: {}, name: {}, uniqueKey: {}, concurrencyKey: {}, sequenceKey: {}, idSuffix: {}, parentId: {}, nameContains: {}, rerunOf: {}, isRerun: {}, type: {}, },
+            parameters: { queue: {}, state: {}, pageSize: {}, pageToken: {}, labels: {}, worker: {}, outcome: {}, errorReason: {}, text: {}, createdAfter: {}, createdBefore: {}, name: {}, uniqueKey: {}, concurrencyKey: {}, sequenceKey: {}, idSuffix: {}, parentId: {}, nameContains: {}, rerunOf: {}, isRerun: {}, type: {}, haltsSequence: {}, },
             query,
             options,
         }, messages.ListJobsResponseFromJSON, page);
@@ -1089,7 +1089,7 @@ export class Operations {
      * change.
      *
      * Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again
-     * behind the copy. Jobs that a user cancelled stay cancelled.
+     * behind the copy. Jobs that a user cancelled stay cancelled. If the original halts its sequence, the copy takes its place in it.
      *
      *
      * If the response is lost, the request is not retried; read the current state to see whether it took effect.
@@ -1121,7 +1121,7 @@ export class Operations {
      * Retry a dead or cancelled job.
      *
      * Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one.
-     * `attempts` is not reset.
+     * `attempts` is not reset. A job that halts its sequence keeps its place in it.
      *
      *
      * If the response is lost, the request is not retried; read the current state to see whether it took effect.
@@ -1144,6 +1144,35 @@ export class Operations {
             name: 'retryJob',
             response: 'Job',
             request: (parameters) => new apis.JobsApi().retryJobRequestOpts(parameters),
+            path: { jobId, },
+            parameters: {},
+            repeat: false,
+            options,
+        }, messages.JobFromJSON);
+    }
+    /**
+     * Let a sequence continue after a failed job.
+     *
+     * Ends the halt that a dead or failed job has caused, so that the later jobs of its `sequence_key` run without it. The job itself does
+     * not change, and retention may delete it afterwards.
+     *
+     *
+     * If the response is lost, the request is not retried; read the current state to see whether it took effect.
+     *
+     * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `operate` scope.
+     * - `invalid_argument`: The `job_id` in the path is malformed.
+     * - `not_found`: No job has this ID.
+     * - `failed_precondition`: The job does not halt a sequence.
+     */
+    skipJob(jobId, options = {}) {
+        return this.#caller.json({
+            name: 'skipJob',
+            response: 'Job',
+            request: (parameters) => new apis.JobsApi().skipJobRequestOpts(parameters),
             path: { jobId, },
             parameters: {},
             repeat: false,

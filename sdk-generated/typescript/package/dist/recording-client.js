@@ -4,6 +4,7 @@ import { AgwpClient } from './client.js';
 import { decode, describeIssues } from './decode.js';
 import { parseJson, writeJson } from './json.js';
 import { EnqueueJobRequestFromJSON } from './models/EnqueueJobRequest.js';
+import { defaultAttempts } from './server-limits.js';
 /**
  * A client for unit tests of producers, which needs no server. It records the jobs of `enqueue`, `enqueueJob` and `enqueueJobs`, and returns them
  * as queued; it does not deduplicate or run them. Every other operation rejects with an `AgwpError`.
@@ -55,5 +56,6 @@ function respond(operation, body, recorded) {
 function queuedJob(request) {
     const now = new Date();
     const times = { run_at: new Date(now.getTime() + (request.delay_seconds ?? 0) * 1000), created_at: now, updated_at: now };
-    return { job_id: crypto.randomUUID(), state: 'queued', priority: 0, attempts: 0, max_attempts: 5, ...times, ...request };
+    const maxAttempts = defaultAttempts(request.sequence_key, request.sequence_mode);
+    return { job_id: crypto.randomUUID(), state: 'queued', priority: 0, attempts: 0, max_attempts: maxAttempts, ...times, ...request };
 }

@@ -42,6 +42,10 @@ export function requestViolation({ payload, ...fields }) {
     }
     return jsonViolation('payload', payload) ?? jsonViolation('request', fields, Infinity);
 }
+/** Returns the `maxAttempts` of a job if neither its request nor its queue sets them. */
+export function defaultAttempts(sequenceKey, sequenceMode = 'wait') {
+    return sequenceKey !== undefined && sequenceMode === 'wait' ? 14 : 5;
+}
 /** Returns the rest of the path, followed by the problem. */
 function violationWithin(json, depth) {
     if (typeof json !== 'object' || json === null) {

@@ -181,6 +181,7 @@ export const SHAPES = {
         startBy: {},
         delaySeconds: {},
         type: {},
+        haltOnFailure: {},
     },
     EnqueueJobsRequest: {
         jobs: { required: true, of: 'EnqueueJobRequest', list: true, },
@@ -377,6 +378,8 @@ export const SHAPES = {
         delaySeconds: {},
         parentId: {},
         type: {},
+        haltOnFailure: {},
+        haltsSequence: {},
     },
     JobChange: {
         jobChangeId: { required: true, },
@@ -536,6 +539,7 @@ export const SHAPES = {
         rateLimitPerKeyPeriodSeconds: {},
         demand: {},
         oldestReadyAgeSeconds: {},
+        haltedSequences: {},
     },
     QueueDepth: {
         queued: { required: true, },

@@ -5,7 +5,7 @@ import { Buffer } from 'node:buffer';
 import { checked } from './check.js';
 import { parseJson, writeJson } from './json.js';
 import { MemorySteps } from './memory-steps.js';
-import { jsonViolation, textViolation } from './server-limits.js';
+import { defaultAttempts, jsonViolation, textViolation } from './server-limits.js';
 import { SHAPES } from './shapes.js';
 import { warn } from './warnings.js';
 import { outcomeOf } from './worker/attempt.js';
@@ -51,7 +51,8 @@ export class TestJob extends ClaimedJob {
         const given = checked({ name: 'TestJob', fields: Object.keys(SHAPES.Job) }, fields);
         const now = new Date();
         const times = { runAt: now, createdAt: now, updatedAt: now, claimedAt: now };
-        const defaults = { jobId: 'test-job', queue: 'test', state: 'claimed', priority: 0, attempts: 1, maxAttempts: 5, claimedBy: 'local|test' };
+        const maxAttempts = defaultAttempts(given.sequenceKey, given.sequenceMode);
+        const defaults = { jobId: 'test-job', queue: 'test', state: 'claimed', priority: 0, attempts: 1, maxAttempts, claimedBy: 'local|test' };
         const claim = new TestClaim({ ...defaults, ...times, ...given, payload: parseJson(writeJson(given.payload ?? {})) });
         const store = new MemorySteps(claim.job.jobId, claim.stop, checked({ name: 'TestHistory', fields: ['steps', 'children'] }, history));
         super(claim, () => store);

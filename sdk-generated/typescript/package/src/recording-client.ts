@@ -5,6 +5,7 @@ import { parseJson, writeJson } from './json.js';
 import { EnqueueJobRequestFromJSON } from './models/EnqueueJobRequest.js';
 import type { EnqueueJobRequest } from './models/EnqueueJobRequest.js';
 import type { Fields } from './requests.js';
+import { defaultAttempts } from './server-limits.js';
 
 /**
  * A client for unit tests of producers, which needs no server. It records the jobs of `enqueue`, `enqueueJob` and `enqueueJobs`, and returns them
@@ -67,5 +68,6 @@ function respond(operation: string, body: string, recorded: Fields[]): Response 
 function queuedJob(request: Fields): Fields {
   const now = new Date();
   const times = { run_at: new Date(now.getTime() + (request.delay_seconds ?? 0) * 1000), created_at: now, updated_at: now };
-  return { job_id: crypto.randomUUID(), state: 'queued', priority: 0, attempts: 0, max_attempts: 5, ...times, ...request };
+  const maxAttempts = defaultAttempts(request.sequence_key, request.sequence_mode);
+  return { job_id: crypto.randomUUID(), state: 'queued', priority: 0, attempts: 0, max_attempts: maxAttempts, ...times, ...request };
 }

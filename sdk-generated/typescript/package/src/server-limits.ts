@@ -45,6 +45,11 @@ export function requestViolation({ payload, ...fields }: EnqueueJobRequest): str
   return jsonViolation('payload', payload) ?? jsonViolation('request', fields, Infinity);
 }
 
+/** Returns the `maxAttempts` of a job if neither its request nor its queue sets them. */
+export function defaultAttempts(sequenceKey: string | undefined, sequenceMode = 'wait'): number {
+  return sequenceKey !== undefined && sequenceMode === 'wait' ? 14 : 5;
+}
+
 /** Returns the rest of the path, followed by the problem. */
 function violationWithin(json: unknown, depth: number): string | undefined {
   if (typeof json !== 'object' || json === null) {

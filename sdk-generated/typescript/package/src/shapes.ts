@@ -184,6 +184,7 @@ export const SHAPES: Record<string, Shape> = {
     startBy: { },
     delaySeconds: { },
     type: { },
+    haltOnFailure: { },
   },
   EnqueueJobsRequest: {
     jobs: { required: true, of: 'EnqueueJobRequest', list: true, },
@@ -380,6 +381,8 @@ export const SHAPES: Record<string, Shape> = {
     delaySeconds: { },
     parentId: { },
     type: { },
+    haltOnFailure: { },
+    haltsSequence: { },
   },
   JobChange: {
     jobChangeId: { required: true, },
@@ -539,6 +542,7 @@ export const SHAPES: Record<string, Shape> = {
     rateLimitPerKeyPeriodSeconds: { },
     demand: { },
     oldestReadyAgeSeconds: { },
+    haltedSequences: { },
   },
   QueueDepth: {
     queued: { required: true, },

@@ -319,6 +319,10 @@ export interface CountJobsQuery {
      * Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
      */
     type?: string;
+    /**
+     * If true, only dead or failed jobs that halt their sequence. If false, only other jobs.
+     */
+    haltsSequence?: boolean;
 }
 
 /** The parameters of getJob. */
@@ -458,6 +462,10 @@ export interface ListJobsQuery {
      * Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
      */
     type?: string;
+    /**
+     * If true, only dead or failed jobs that halt their sequence. If false, only other jobs.
+     */
+    haltsSequence?: boolean;
 }
 
 /** The parameters of listLeases. */

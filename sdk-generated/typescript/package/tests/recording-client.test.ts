@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { defineJob } from '@agwp/sdk';
-import { RecordingClient } from '@agwp/sdk/testing';
+import { RecordingClient, TestJob } from '@agwp/sdk/testing';
 import { z } from 'zod';
 
 const Remind = defineJob({ queue: 'mail', type: 'remind', schema: z.object({ at: z.date() }), defaults: { priority: 7 } });
@@ -24,6 +24,17 @@ test('jobs_are_recorded_in_order_until_they_are_cleared', async () => {
   assert.deepEqual(await client.payloads(Remind), [{ at: new Date(0) }, { at: new Date(1) }]);
   client.clear();
   assert.deepEqual(client.requests, []);
+});
+
+test('jobs_in_the_mode_wait_default_to_14_attempts', async () => {
+  const keyed = { queue: 'q', sequenceKey: 'k' };
+
+  const { jobs } = await new RecordingClient().enqueueJobs({
+    jobs: [keyed, { ...keyed, sequenceMode: 'wait' }, { ...keyed, sequenceMode: 'replace' }, { queue: 'q' }],
+  });
+
+  assert.equal(jobs.map((job) => job.maxAttempts).join(), '14,14,5,5');
+  assert.equal(new TestJob(keyed).job.maxAttempts, 14);
 });
 
 test('invalid_requests_and_other_operations_are_errors', async () => {

@@ -1368,6 +1368,7 @@ class Operations:
         rerun_of: Optional[str] = None,
         is_rerun: Optional[bool] = None,
         type: Optional[str] = None,
+        halts_sequence: Optional[bool] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> agwp.CountJobsResponse:
@@ -1417,6 +1418,7 @@ class Operations:
 
             is_rerun: If true, only copies that rerunJob made. If false, only other jobs.
             type: Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
+            halts_sequence: If true, only dead or failed jobs that halt their sequence. If false, only other jobs.
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
@@ -1434,7 +1436,7 @@ class Operations:
             agwp.CountJobsResponse,
             "GET",
             "/v1/job-counts",
-            parameters=parameters.count_jobs()(group_by=group_by, queue=queue, state=state, page_token=page_token, labels=labels, worker=worker, outcome=outcome, error_reason=error_reason, text=text, created_after=created_after, created_before=created_before, name=name, unique_key=unique_key, concurrency_key=concurrency_key, sequence_key=sequence_key, id_suffix=id_suffix, parent_id=parent_id, name_contains=name_contains, rerun_of=rerun_of, is_rerun=is_rerun, type=type),
+            parameters=parameters.count_jobs()(group_by=group_by, queue=queue, state=state, page_token=page_token, labels=labels, worker=worker, outcome=outcome, error_reason=error_reason, text=text, created_after=created_after, created_before=created_before, name=name, unique_key=unique_key, concurrency_key=concurrency_key, sequence_key=sequence_key, id_suffix=id_suffix, parent_id=parent_id, name_contains=name_contains, rerun_of=rerun_of, is_rerun=is_rerun, type=type, halts_sequence=halts_sequence),
             timeout=timeout,
             tries_max=tries_max,
         ))
@@ -1479,6 +1481,7 @@ class Operations:
         start_by: Optional[datetime] = None,
         delay_seconds: Optional[int] = None,
         type: Optional[str] = None,
+        halt_on_failure: Optional[bool] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> agwp.Job: ...
@@ -1510,7 +1513,8 @@ class Operations:
 
             priority: The priority, -2147483648 to 2147483647. Jobs with a higher priority are claimed first. Defaults to 0.
             run_at: The earliest time at which the job can be claimed, by the database clock, in the years 1 to 9999. Defaults to now.
-            max_attempts: How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
+            max_attempts: How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, or to 14 in the `sequence_mode` `wait`,
+                which retries for at least an hour. A scheduled run gets 14 only with `halt_on_failure`. A queue's default overrides both.
 
             unique_key: A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that
                 job is returned instead. If both jobs have a `type` and the types differ, the call returns `already_exists`.
@@ -1562,8 +1566,8 @@ class Operations:
             sequence_key: The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing.
                 `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.
 
-            sequence_mode: What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries,
-                whether they pass or not. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are
+            sequence_mode: What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries;
+                see `halt_on_failure`. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are
                 cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
 
             sequence_version: The version of the job's input, 0 to 9007199254740991. A version below the highest of the `sequence_key` is rejected with the
@@ -1581,6 +1585,10 @@ class Operations:
 
             type: The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many
                 kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
+
+            halt_on_failure: Whether the later jobs of the `sequence_key` wait for an operator if this job dies or completes with the outcome `failed`. The halt
+                ends with retryJob, rerunJob or skipJob, or with a later job in the `sequence_mode` `replace` or `cancel`. True requires a
+                `sequence_key` and the mode `wait`. Defaults to true in that mode, except in the job of a schedule.
 
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
@@ -2169,6 +2177,7 @@ class Operations:
         rerun_of: Optional[str] = None,
         is_rerun: Optional[bool] = None,
         type: Optional[str] = None,
+        halts_sequence: Optional[bool] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> agwp.ListJobsResponse:
@@ -2222,6 +2231,7 @@ class Operations:
 
             is_rerun: If true, only copies that rerunJob made. If false, only other jobs.
             type: Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
+            halts_sequence: If true, only dead or failed jobs that halt their sequence. If false, only other jobs.
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 
@@ -2239,7 +2249,7 @@ class Operations:
             agwp.ListJobsResponse,
             "GET",
             "/v1/jobs",
-            parameters=parameters.list_jobs()(queue=queue, state=state, page_size=page_size, page_token=page_token, labels=labels, worker=worker, outcome=outcome, error_reason=error_reason, text=text, created_after=created_after, created_before=created_before, name=name, unique_key=unique_key, concurrency_key=concurrency_key, sequence_key=sequence_key, id_suffix=id_suffix, parent_id=parent_id, name_contains=name_contains, rerun_of=rerun_of, is_rerun=is_rerun, type=type),
+            parameters=parameters.list_jobs()(queue=queue, state=state, page_size=page_size, page_token=page_token, labels=labels, worker=worker, outcome=outcome, error_reason=error_reason, text=text, created_after=created_after, created_before=created_before, name=name, unique_key=unique_key, concurrency_key=concurrency_key, sequence_key=sequence_key, id_suffix=id_suffix, parent_id=parent_id, name_contains=name_contains, rerun_of=rerun_of, is_rerun=is_rerun, type=type, halts_sequence=halts_sequence),
             timeout=timeout,
             tries_max=tries_max,
         ))
@@ -2333,7 +2343,7 @@ class Operations:
         change.
 
         Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again
-        behind the copy. Jobs that a user cancelled stay cancelled.
+        behind the copy. Jobs that a user cancelled stay cancelled. If the original halts its sequence, the copy takes its place in it.
 
 
         If the response is lost, the request is not retried; read the current state to see whether it took effect.
@@ -2378,7 +2388,7 @@ class Operations:
         r"""Retry a dead or cancelled job.
 
         Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one.
-        `attempts` is not reset.
+        `attempts` is not reset. A job that halts its sequence keeps its place in it.
 
 
         If the response is lost, the request is not retried; read the current state to see whether it took effect.
@@ -2409,6 +2419,48 @@ class Operations:
             "POST",
             "/v1/jobs/{job_id}/retry",
             parameters=parameters.retry_job()(job_id=job_id),
+            repeat=False,
+            timeout=timeout,
+            tries_max=tries_max,
+        ))
+
+    def skip_job(
+        self,
+        job_id: str,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.Job:
+        r"""Let a sequence continue after a failed job.
+
+        Ends the halt that a dead or failed job has caused, so that the later jobs of its `sequence_key` run without it. The job itself does
+        not change, and retention may delete it afterwards.
+
+
+        If the response is lost, the request is not retried; read the current state to see whether it took effect.
+
+        Args:
+            job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+            timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
+            tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
+
+        Raises:
+            NoAnswer: no response arrived; the request may have taken effect.
+            AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `operate` scope.
+                invalid_argument: The `job_id` in the path is malformed.
+                not_found: No job has this ID.
+                failed_precondition: The job does not halt a sequence.
+        """
+        from agwp._generated import parameters
+
+        return self._call(Call(
+            "skipJob",
+            agwp.Job,
+            "POST",
+            "/v1/jobs/{job_id}/skip",
+            parameters=parameters.skip_job()(job_id=job_id),
             repeat=False,
             timeout=timeout,
             tries_max=tries_max,
@@ -3055,7 +3107,7 @@ class Operations:
             non_retryable_reasons: Comma-separated failJob `reason` values that make a job `dead` immediately, at most 4096 characters. An empty string means none.
                 Unchanged if omitted.
 
-            max_attempts: The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the default of 5. Unchanged if omitted.
+            max_attempts: The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the defaults of enqueueJob. Unchanged if omitted.
 
             dead_letter_queue: Another queue that receives a copy of each job that becomes `dead`, at most 128 characters of `A-Z a-z 0-9 . _ : -`. An empty
                 string means none. The copy has the same payload, priority, subject, labels and trace, and refers to the original in

@@ -170,6 +170,7 @@ def count_jobs() -> Callable[..., Message]:
         rerun_of: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]] = None
         is_rerun: Optional[StrictBool] = None
         type: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
+        halts_sequence: Optional[StrictBool] = None
 
     return _CountJobs
 
@@ -251,6 +252,7 @@ def list_jobs() -> Callable[..., Message]:
         rerun_of: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]] = None
         is_rerun: Optional[StrictBool] = None
         type: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
+        halts_sequence: Optional[StrictBool] = None
 
     return _ListJobs
 
@@ -277,6 +279,14 @@ def retry_job() -> Callable[..., Message]:
         job_id: Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]
 
     return _RetryJob
+
+
+@cache
+def skip_job() -> Callable[..., Message]:
+    class _SkipJob(Message, title="skip_job"):
+        job_id: Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]
+
+    return _SkipJob
 
 
 @cache

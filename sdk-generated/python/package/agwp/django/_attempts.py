@@ -1,9 +1,10 @@
-"""Applies a backend's ``max_attempts`` to the jobs of other producers, which the server would run five times."""
+"""Applies a backend's ``max_attempts`` to the jobs of other producers, which the server would run several times."""
 
 from __future__ import annotations
 
 from agwp._generated.messages import Job
 from agwp._outcome import TEXT_CHARS_MAX, Outcome, cut
+from agwp._server_limits import default_attempts
 from agwp.django._jobs import result_id_of
 
 _SERVER_DEFAULT = 5
@@ -15,7 +16,8 @@ class Attempts:
     def __init__(self, job: Job, backend_max: int | None) -> None:
         self._job = job
         self._number = job.attempts_used or job.attempts
-        is_unset = job.max_attempts == _SERVER_DEFAULT and result_id_of(job) == job.job_id
+        # In the mode wait, a scheduled run that does not halt its sequence still defaults to 5 attempts.
+        is_unset = job.max_attempts in (_SERVER_DEFAULT, default_attempts(job.sequence_key, job.sequence_mode)) and result_id_of(job) == job.job_id
         self._max = min(backend_max, job.max_attempts) if is_unset and backend_max else job.max_attempts
 
     def may_run(self) -> bool:

@@ -7,6 +7,7 @@ const client_js_1 = require("./client.js");
 const decode_js_1 = require("./decode.js");
 const json_js_1 = require("./json.js");
 const EnqueueJobRequest_js_1 = require("./models/EnqueueJobRequest.js");
+const server_limits_js_1 = require("./server-limits.js");
 /**
  * A client for unit tests of producers, which needs no server. It records the jobs of `enqueue`, `enqueueJob` and `enqueueJobs`, and returns them
  * as queued; it does not deduplicate or run them. Every other operation rejects with an `AgwpError`.
@@ -59,5 +60,6 @@ function respond(operation, body, recorded) {
 function queuedJob(request) {
     const now = new Date();
     const times = { run_at: new Date(now.getTime() + (request.delay_seconds ?? 0) * 1000), created_at: now, updated_at: now };
-    return { job_id: crypto.randomUUID(), state: 'queued', priority: 0, attempts: 0, max_attempts: 5, ...times, ...request };
+    const maxAttempts = (0, server_limits_js_1.defaultAttempts)(request.sequence_key, request.sequence_mode);
+    return { job_id: crypto.randomUUID(), state: 'queued', priority: 0, attempts: 0, max_attempts: maxAttempts, ...times, ...request };
 }

@@ -7,3 +7,5 @@ export declare function jsonViolation(field: string, value: unknown, bytesMax?: 
 export declare function textViolation(field: string, text: string, charsMax: number): string | undefined;
 /** Returns a reason for which the server would reject a job type's request. The server checks more, such as the ranges of numbers. */
 export declare function requestViolation({ payload, ...fields }: EnqueueJobRequest): string | undefined;
+/** Returns the `maxAttempts` of a job if neither its request nor its queue sets them. */
+export declare function defaultAttempts(sequenceKey: string | undefined, sequenceMode?: string): number;

@@ -5,6 +5,7 @@ Object.defineProperty(exports, "__esModule", { value: true });
 exports.jsonViolation = jsonViolation;
 exports.textViolation = textViolation;
 exports.requestViolation = requestViolation;
+exports.defaultAttempts = defaultAttempts;
 const json_js_1 = require("./json.js");
 const JSON_BYTES_MAX = 256 * 1024;
 const DEPTH_MAX = 64;
@@ -46,6 +47,10 @@ function requestViolation({ payload, ...fields }) {
         return `labels must be at most ${LABELS_MAX} strings of 1..128 characters, without commas, double quotes, backslashes and control characters`;
     }
     return jsonViolation('payload', payload) ?? jsonViolation('request', fields, Infinity);
+}
+/** Returns the `maxAttempts` of a job if neither its request nor its queue sets them. */
+function defaultAttempts(sequenceKey, sequenceMode = 'wait') {
+    return sequenceKey !== undefined && sequenceMode === 'wait' ? 14 : 5;
 }
 /** Returns the rest of the path, followed by the problem. */
 function violationWithin(json, depth) {

@@ -184,6 +184,7 @@ exports.SHAPES = {
         startBy: {},
         delaySeconds: {},
         type: {},
+        haltOnFailure: {},
     },
     EnqueueJobsRequest: {
         jobs: { required: true, of: 'EnqueueJobRequest', list: true, },
@@ -380,6 +381,8 @@ exports.SHAPES = {
         delaySeconds: {},
         parentId: {},
         type: {},
+        haltOnFailure: {},
+        haltsSequence: {},
     },
     JobChange: {
         jobChangeId: { required: true, },
@@ -539,6 +542,7 @@ exports.SHAPES = {
         rateLimitPerKeyPeriodSeconds: {},
         demand: {},
         oldestReadyAgeSeconds: {},
+        haltedSequences: {},
     },
     QueueDepth: {
         queued: { required: true, },

@@ -54,7 +54,8 @@ class TestJob extends worker_js_1.ClaimedJob {
         const given = (0, check_js_1.checked)({ name: 'TestJob', fields: Object.keys(shapes_js_1.SHAPES.Job) }, fields);
         const now = new Date();
         const times = { runAt: now, createdAt: now, updatedAt: now, claimedAt: now };
-        const defaults = { jobId: 'test-job', queue: 'test', state: 'claimed', priority: 0, attempts: 1, maxAttempts: 5, claimedBy: 'local|test' };
+        const maxAttempts = (0, server_limits_js_1.defaultAttempts)(given.sequenceKey, given.sequenceMode);
+        const defaults = { jobId: 'test-job', queue: 'test', state: 'claimed', priority: 0, attempts: 1, maxAttempts, claimedBy: 'local|test' };
         const claim = new TestClaim({ ...defaults, ...times, ...given, payload: (0, json_js_1.parseJson)((0, json_js_1.writeJson)(given.payload ?? {})) });
         const store = new memory_steps_js_1.MemorySteps(claim.job.jobId, claim.stop, (0, check_js_1.checked)({ name: 'TestHistory', fields: ['steps', 'children'] }, history));
         super(claim, () => store);

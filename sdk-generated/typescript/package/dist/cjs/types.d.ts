@@ -312,6 +312,10 @@ export interface CountJobsQuery {
      * Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
      */
     type?: string;
+    /**
+     * If true, only dead or failed jobs that halt their sequence. If false, only other jobs.
+     */
+    haltsSequence?: boolean;
 }
 /** The parameters of getJob. */
 export interface GetJobQuery {
@@ -447,6 +451,10 @@ export interface ListJobsQuery {
      * Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
      */
     type?: string;
+    /**
+     * If true, only dead or failed jobs that halt their sequence. If false, only other jobs.
+     */
+    haltsSequence?: boolean;
 }
 /** The parameters of listLeases. */
 export interface ListLeasesQuery {

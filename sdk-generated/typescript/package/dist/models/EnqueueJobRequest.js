@@ -48,6 +48,7 @@ export function EnqueueJobRequestFromJSONTyped(json, ignoreDiscriminator) {
         'startBy': json['start_by'] == null ? undefined : (parseDateTime(json['start_by'])),
         'delaySeconds': json['delay_seconds'] == null ? undefined : json['delay_seconds'],
         'type': json['type'] == null ? undefined : json['type'],
+        'haltOnFailure': json['halt_on_failure'] == null ? undefined : json['halt_on_failure'],
     };
 }
 export function EnqueueJobRequestToJSON(json) {
@@ -85,5 +86,6 @@ export function EnqueueJobRequestToJSONTyped(value, ignoreDiscriminator = false)
         'start_by': value['startBy'] == null ? value['startBy'] : serializeDateTime(value['startBy']),
         'delay_seconds': value['delaySeconds'],
         'type': value['type'],
+        'halt_on_failure': value['haltOnFailure'],
     };
 }

@@ -54,6 +54,7 @@ export function QueueFromJSONTyped(json, ignoreDiscriminator) {
         'rateLimitPerKeyPeriodSeconds': json['rate_limit_per_key_period_seconds'] == null ? undefined : json['rate_limit_per_key_period_seconds'],
         'demand': json['demand'] == null ? undefined : json['demand'],
         'oldestReadyAgeSeconds': json['oldest_ready_age_seconds'] == null ? undefined : json['oldest_ready_age_seconds'],
+        'haltedSequences': json['halted_sequences'] == null ? undefined : json['halted_sequences'],
     };
 }
 export function QueueToJSON(json) {
@@ -93,5 +94,6 @@ export function QueueToJSONTyped(value, ignoreDiscriminator = false) {
         'rate_limit_per_key_period_seconds': value['rateLimitPerKeyPeriodSeconds'],
         'demand': value['demand'],
         'oldest_ready_age_seconds': value['oldestReadyAgeSeconds'],
+        'halted_sequences': value['haltedSequences'],
     };
 }

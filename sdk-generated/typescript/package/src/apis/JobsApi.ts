@@ -222,6 +222,10 @@ export interface CountJobsRequest {
      * Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
      */
     type?: string;
+    /**
+     * If true, only dead or failed jobs that halt their sequence. If false, only other jobs.
+     */
+    haltsSequence?: boolean;
 }
 
 export interface EnqueueJobOperationRequest {
@@ -426,6 +430,10 @@ export interface ListJobsRequest {
      * Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
      */
     type?: string;
+    /**
+     * If true, only dead or failed jobs that halt their sequence. If false, only other jobs.
+     */
+    haltsSequence?: boolean;
 }
 
 export interface ReleaseJobOperationRequest {
@@ -447,6 +455,13 @@ export interface RerunJobRequest {
 }
 
 export interface RetryJobRequest {
+    /**
+     * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     */
+    jobId: string;
+}
+
+export interface SkipJobRequest {
     /**
      * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      */
@@ -780,6 +795,10 @@ export class JobsApi extends runtime.BaseAPI {
 
         if (requestParameters['type'] != null) {
             queryParameters['type'] = requestParameters['type'];
+        }
+
+        if (requestParameters['haltsSequence'] != null) {
+            queryParameters['halts_sequence'] = requestParameters['haltsSequence'];
         }
 
         const headerParameters: runtime.HTTPHeaders = {};
@@ -1511,6 +1530,10 @@ export class JobsApi extends runtime.BaseAPI {
             queryParameters['type'] = requestParameters['type'];
         }
 
+        if (requestParameters['haltsSequence'] != null) {
+            queryParameters['halts_sequence'] = requestParameters['haltsSequence'];
+        }
+
         const headerParameters: runtime.HTTPHeaders = {};
 
         if (this.configuration && this.configuration.accessToken) {
@@ -1653,7 +1676,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled.
+     * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled. If the original halts its sequence, the copy takes its place in it.
      * Rerun a finished job
      */
     async rerunJobRaw(requestParameters: RerunJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>> {
@@ -1664,7 +1687,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled.
+     * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled. If the original halts its sequence, the copy takes its place in it.
      * Rerun a finished job
      */
     async rerunJob(requestParameters: RerunJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job> {
@@ -1708,7 +1731,7 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one. `attempts` is not reset.
+     * Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one. `attempts` is not reset. A job that halts its sequence keeps its place in it.
      * Retry a dead or cancelled job
      */
     async retryJobRaw(requestParameters: RetryJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>> {
@@ -1719,11 +1742,66 @@ export class JobsApi extends runtime.BaseAPI {
     }
 
     /**
-     * Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one. `attempts` is not reset.
+     * Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one. `attempts` is not reset. A job that halts its sequence keeps its place in it.
      * Retry a dead or cancelled job
      */
     async retryJob(requestParameters: RetryJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job> {
         const response = await this.retryJobRaw(requestParameters, initOverrides);
+        return await response.value();
+    }
+
+    /**
+     * Creates request options for skipJob without sending the request
+     */
+    async skipJobRequestOpts(requestParameters: SkipJobRequest): Promise<runtime.RequestOpts> {
+        if (requestParameters['jobId'] == null) {
+            throw new runtime.RequiredError(
+                'jobId',
+                'Required parameter "jobId" was null or undefined when calling skipJob().'
+            );
+        }
+
+        const queryParameters: any = {};
+
+        const headerParameters: runtime.HTTPHeaders = {};
+
+        if (this.configuration && this.configuration.accessToken) {
+            const token = this.configuration.accessToken;
+            const tokenString = await token("bearer", []);
+
+            if (tokenString) {
+                headerParameters["Authorization"] = `Bearer ${tokenString}`;
+            }
+        }
+
+        let urlPath = `/v1/jobs/{job_id}/skip`;
+        urlPath = urlPath.replace('{job_id}', encodeURIComponent(String(requestParameters['jobId'])));
+
+        return {
+            path: urlPath,
+            method: 'POST',
+            headers: headerParameters,
+            query: queryParameters,
+        };
+    }
+
+    /**
+     * Ends the halt that a dead or failed job has caused, so that the later jobs of its `sequence_key` run without it. The job itself does not change, and retention may delete it afterwards.
+     * Let a sequence continue after a failed job
+     */
+    async skipJobRaw(requestParameters: SkipJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>> {
+        const requestOptions = await this.skipJobRequestOpts(requestParameters);
+        const response = await this.request(requestOptions, initOverrides);
+
+        return new runtime.JSONApiResponse(response, (jsonValue) => JobFromJSON(jsonValue));
+    }
+
+    /**
+     * Ends the halt that a dead or failed job has caused, so that the later jobs of its `sequence_key` run without it. The job itself does not change, and retention may delete it afterwards.
+     * Let a sequence continue after a failed job
+     */
+    async skipJob(requestParameters: SkipJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job> {
+        const response = await this.skipJobRaw(requestParameters, initOverrides);
         return await response.value();
     }
 

@@ -44,7 +44,8 @@ export interface EnqueueJobRequest {
      */
     runAt?: Date;
     /**
-     * How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
+     * How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, or to 14 in the `sequence_mode` `wait`,
+     * which retries for at least an hour. A scheduled run gets 14 only with `halt_on_failure`. A queue's default overrides both.
      *
      */
     maxAttempts?: number | bigint;
@@ -147,8 +148,8 @@ export interface EnqueueJobRequest {
      */
     sequenceKey?: string;
     /**
-     * What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries,
-     * whether they pass or not. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are
+     * What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries;
+     * see `halt_on_failure`. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are
      * cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
      *
      */
@@ -184,6 +185,13 @@ export interface EnqueueJobRequest {
      *
      */
     type?: string;
+    /**
+     * Whether the later jobs of the `sequence_key` wait for an operator if this job dies or completes with the outcome `failed`. The halt
+     * ends with retryJob, rerunJob or skipJob, or with a later job in the `sequence_mode` `replace` or `cancel`. True requires a
+     * `sequence_key` and the mode `wait`. Defaults to true in that mode, except in the job of a schedule.
+     *
+     */
+    haltOnFailure?: boolean;
 }
 
 
@@ -233,6 +241,7 @@ export function EnqueueJobRequestFromJSONTyped(json: any, ignoreDiscriminator: b
         'startBy': json['start_by'] == null ? undefined : (parseDateTime(json['start_by'])),
         'delaySeconds': json['delay_seconds'] == null ? undefined : json['delay_seconds'],
         'type': json['type'] == null ? undefined : json['type'],
+        'haltOnFailure': json['halt_on_failure'] == null ? undefined : json['halt_on_failure'],
     };
 }
 
@@ -274,5 +283,6 @@ export function EnqueueJobRequestToJSONTyped(value?: EnqueueJobRequest | null, i
         'start_by': value['startBy'] == null ? value['startBy'] : serializeDateTime(value['startBy']),
         'delay_seconds': value['delaySeconds'],
         'type': value['type'],
+        'halt_on_failure': value['haltOnFailure'],
     };
 }

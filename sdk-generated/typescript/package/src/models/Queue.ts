@@ -180,6 +180,10 @@ export interface Queue {
      *
      */
     oldestReadyAgeSeconds?: number | bigint;
+    /**
+     * How many sequences of the queue a dead or failed job halts. Absent if there are none. listJobs finds them by `halts_sequence`.
+     */
+    haltedSequences?: number | bigint;
 }
 
 /**
@@ -231,6 +235,7 @@ export function QueueFromJSONTyped(json: any, ignoreDiscriminator: boolean): Que
         'rateLimitPerKeyPeriodSeconds': json['rate_limit_per_key_period_seconds'] == null ? undefined : json['rate_limit_per_key_period_seconds'],
         'demand': json['demand'] == null ? undefined : json['demand'],
         'oldestReadyAgeSeconds': json['oldest_ready_age_seconds'] == null ? undefined : json['oldest_ready_age_seconds'],
+        'haltedSequences': json['halted_sequences'] == null ? undefined : json['halted_sequences'],
     };
 }
 
@@ -274,5 +279,6 @@ export function QueueToJSONTyped(value?: Queue | null, ignoreDiscriminator: bool
         'rate_limit_per_key_period_seconds': value['rateLimitPerKeyPeriodSeconds'],
         'demand': value['demand'],
         'oldest_ready_age_seconds': value['oldestReadyAgeSeconds'],
+        'halted_sequences': value['haltedSequences'],
     };
 }

@@ -26,7 +26,8 @@ class EnqueueJobRequest(Message):
     r"""The earliest time at which the job can be claimed, by the database clock, in the years 1 to 9999. Defaults to now.
     """
     max_attempts: Optional[Annotated[int, Field(strict=True, ge=1, le=1000000)]] = None
-    r"""How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
+    r"""How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, or to 14 in the `sequence_mode` `wait`,
+    which retries for at least an hour. A scheduled run gets 14 only with `halt_on_failure`. A queue's default overrides both.
 
     """
     unique_key: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256)]] = None
@@ -112,8 +113,8 @@ class EnqueueJobRequest(Message):
 
     """
     sequence_mode: Optional[SequenceMode] = None
-    r"""What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries,
-    whether they pass or not. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are
+    r"""What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries;
+    see `halt_on_failure`. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are
     cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
 
     """
@@ -141,5 +142,11 @@ class EnqueueJobRequest(Message):
     type: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=256, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
     r"""The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many
     kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
+
+    """
+    halt_on_failure: Optional[StrictBool] = None
+    r"""Whether the later jobs of the `sequence_key` wait for an operator if this job dies or completes with the outcome `failed`. The halt
+    ends with retryJob, rerunJob or skipJob, or with a later job in the `sequence_mode` `replace` or `cancel`. True requires a
+    `sequence_key` and the mode `wait`. Defaults to true in that mode, except in the job of a schedule.
 
     """

@@ -81,7 +81,7 @@ class UpdateQueueRequest(Message):
 
     """
     max_attempts: Optional[Annotated[int, Field(strict=True, ge=0, le=1000000)]] = None
-    r"""The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the default of 5. Unchanged if omitted.
+    r"""The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the defaults of enqueueJob. Unchanged if omitted.
 
     """
     dead_letter_queue: Optional[Annotated[str, Field(strict=True, max_length=128, pattern=r"^[A-Za-z0-9._:-]*$")]] = None

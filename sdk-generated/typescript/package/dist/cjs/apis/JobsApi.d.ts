@@ -145,6 +145,10 @@ export interface CountJobsRequest {
      * Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
      */
     type?: string;
+    /**
+     * If true, only dead or failed jobs that halt their sequence. If false, only other jobs.
+     */
+    haltsSequence?: boolean;
 }
 export interface EnqueueJobOperationRequest {
     /**
@@ -338,6 +342,10 @@ export interface ListJobsRequest {
      * Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
      */
     type?: string;
+    /**
+     * If true, only dead or failed jobs that halt their sequence. If false, only other jobs.
+     */
+    haltsSequence?: boolean;
 }
 export interface ReleaseJobOperationRequest {
     /**
@@ -356,6 +364,12 @@ export interface RerunJobRequest {
     jobId: string;
 }
 export interface RetryJobRequest {
+    /**
+     * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     */
+    jobId: string;
+}
+export interface SkipJobRequest {
     /**
      * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
      */
@@ -608,12 +622,12 @@ export declare class JobsApi extends runtime.BaseAPI {
      */
     rerunJobRequestOpts(requestParameters: RerunJobRequest): Promise<runtime.RequestOpts>;
     /**
-     * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled.
+     * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled. If the original halts its sequence, the copy takes its place in it.
      * Rerun a finished job
      */
     rerunJobRaw(requestParameters: RerunJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>>;
     /**
-     * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled.
+     * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled. If the original halts its sequence, the copy takes its place in it.
      * Rerun a finished job
      */
     rerunJob(requestParameters: RerunJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job>;
@@ -622,13 +636,27 @@ export declare class JobsApi extends runtime.BaseAPI {
      */
     retryJobRequestOpts(requestParameters: RetryJobRequest): Promise<runtime.RequestOpts>;
     /**
-     * Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one. `attempts` is not reset.
+     * Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one. `attempts` is not reset. A job that halts its sequence keeps its place in it.
      * Retry a dead or cancelled job
      */
     retryJobRaw(requestParameters: RetryJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>>;
     /**
-     * Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one. `attempts` is not reset.
+     * Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one. `attempts` is not reset. A job that halts its sequence keeps its place in it.
      * Retry a dead or cancelled job
      */
     retryJob(requestParameters: RetryJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job>;
+    /**
+     * Creates request options for skipJob without sending the request
+     */
+    skipJobRequestOpts(requestParameters: SkipJobRequest): Promise<runtime.RequestOpts>;
+    /**
+     * Ends the halt that a dead or failed job has caused, so that the later jobs of its `sequence_key` run without it. The job itself does not change, and retention may delete it afterwards.
+     * Let a sequence continue after a failed job
+     */
+    skipJobRaw(requestParameters: SkipJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Job>>;
+    /**
+     * Ends the halt that a dead or failed job has caused, so that the later jobs of its `sequence_key` run without it. The job itself does not change, and retention may delete it afterwards.
+     * Let a sequence continue after a failed job
+     */
+    skipJob(requestParameters: SkipJobRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Job>;
 }

@@ -302,6 +302,9 @@ class JobsApi extends runtime.BaseAPI {
         if (requestParameters['type'] != null) {
             queryParameters['type'] = requestParameters['type'];
         }
+        if (requestParameters['haltsSequence'] != null) {
+            queryParameters['halts_sequence'] = requestParameters['haltsSequence'];
+        }
         const headerParameters = {};
         if (this.configuration && this.configuration.accessToken) {
             const token = this.configuration.accessToken;
@@ -852,6 +855,9 @@ class JobsApi extends runtime.BaseAPI {
         if (requestParameters['type'] != null) {
             queryParameters['type'] = requestParameters['type'];
         }
+        if (requestParameters['haltsSequence'] != null) {
+            queryParameters['halts_sequence'] = requestParameters['haltsSequence'];
+        }
         const headerParameters = {};
         if (this.configuration && this.configuration.accessToken) {
             const token = this.configuration.accessToken;
@@ -958,7 +964,7 @@ class JobsApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled.
+     * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled. If the original halts its sequence, the copy takes its place in it.
      * Rerun a finished job
      */
     async rerunJobRaw(requestParameters, initOverrides) {
@@ -967,7 +973,7 @@ class JobsApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => (0, Job_js_1.JobFromJSON)(jsonValue));
     }
     /**
-     * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled.
+     * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled. If the original halts its sequence, the copy takes its place in it.
      * Rerun a finished job
      */
     async rerunJob(requestParameters, initOverrides) {
@@ -1000,7 +1006,7 @@ class JobsApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one. `attempts` is not reset.
+     * Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one. `attempts` is not reset. A job that halts its sequence keeps its place in it.
      * Retry a dead or cancelled job
      */
     async retryJobRaw(requestParameters, initOverrides) {
@@ -1009,11 +1015,53 @@ class JobsApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => (0, Job_js_1.JobFromJSON)(jsonValue));
     }
     /**
-     * Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one. `attempts` is not reset.
+     * Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one. `attempts` is not reset. A job that halts its sequence keeps its place in it.
      * Retry a dead or cancelled job
      */
     async retryJob(requestParameters, initOverrides) {
         const response = await this.retryJobRaw(requestParameters, initOverrides);
+        return await response.value();
+    }
+    /**
+     * Creates request options for skipJob without sending the request
+     */
+    async skipJobRequestOpts(requestParameters) {
+        if (requestParameters['jobId'] == null) {
+            throw new runtime.RequiredError('jobId', 'Required parameter "jobId" was null or undefined when calling skipJob().');
+        }
+        const queryParameters = {};
+        const headerParameters = {};
+        if (this.configuration && this.configuration.accessToken) {
+            const token = this.configuration.accessToken;
+            const tokenString = await token("bearer", []);
+            if (tokenString) {
+                headerParameters["Authorization"] = `Bearer ${tokenString}`;
+            }
+        }
+        let urlPath = `/v1/jobs/{job_id}/skip`;
+        urlPath = urlPath.replace('{job_id}', encodeURIComponent(String(requestParameters['jobId'])));
+        return {
+            path: urlPath,
+            method: 'POST',
+            headers: headerParameters,
+            query: queryParameters,
+        };
+    }
+    /**
+     * Ends the halt that a dead or failed job has caused, so that the later jobs of its `sequence_key` run without it. The job itself does not change, and retention may delete it afterwards.
+     * Let a sequence continue after a failed job
+     */
+    async skipJobRaw(requestParameters, initOverrides) {
+        const requestOptions = await this.skipJobRequestOpts(requestParameters);
+        const response = await this.request(requestOptions, initOverrides);
+        return new runtime.JSONApiResponse(response, (jsonValue) => (0, Job_js_1.JobFromJSON)(jsonValue));
+    }
+    /**
+     * Ends the halt that a dead or failed job has caused, so that the later jobs of its `sequence_key` run without it. The job itself does not change, and retention may delete it afterwards.
+     * Let a sequence continue after a failed job
+     */
+    async skipJob(requestParameters, initOverrides) {
+        const response = await this.skipJobRaw(requestParameters, initOverrides);
         return await response.value();
     }
 }

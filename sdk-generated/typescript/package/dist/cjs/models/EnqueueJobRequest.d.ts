@@ -29,7 +29,8 @@ export interface EnqueueJobRequest {
      */
     runAt?: Date;
     /**
-     * How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
+     * How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, or to 14 in the `sequence_mode` `wait`,
+     * which retries for at least an hour. A scheduled run gets 14 only with `halt_on_failure`. A queue's default overrides both.
      *
      */
     maxAttempts?: number | bigint;
@@ -132,8 +133,8 @@ export interface EnqueueJobRequest {
      */
     sequenceKey?: string;
     /**
-     * What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries,
-     * whether they pass or not. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are
+     * What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries;
+     * see `halt_on_failure`. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are
      * cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
      *
      */
@@ -169,6 +170,13 @@ export interface EnqueueJobRequest {
      *
      */
     type?: string;
+    /**
+     * Whether the later jobs of the `sequence_key` wait for an operator if this job dies or completes with the outcome `failed`. The halt
+     * ends with retryJob, rerunJob or skipJob, or with a later job in the `sequence_mode` `replace` or `cancel`. True requires a
+     * `sequence_key` and the mode `wait`. Defaults to true in that mode, except in the job of a schedule.
+     *
+     */
+    haltOnFailure?: boolean;
 }
 /**
  * Check if a given object implements the EnqueueJobRequest interface.

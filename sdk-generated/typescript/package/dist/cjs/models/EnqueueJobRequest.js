@@ -55,6 +55,7 @@ function EnqueueJobRequestFromJSONTyped(json, ignoreDiscriminator) {
         'startBy': json['start_by'] == null ? undefined : ((0, runtime_js_1.parseDateTime)(json['start_by'])),
         'delaySeconds': json['delay_seconds'] == null ? undefined : json['delay_seconds'],
         'type': json['type'] == null ? undefined : json['type'],
+        'haltOnFailure': json['halt_on_failure'] == null ? undefined : json['halt_on_failure'],
     };
 }
 function EnqueueJobRequestToJSON(json) {
@@ -92,5 +93,6 @@ function EnqueueJobRequestToJSONTyped(value, ignoreDiscriminator = false) {
         'start_by': value['startBy'] == null ? value['startBy'] : (0, runtime_js_1.serializeDateTime)(value['startBy']),
         'delay_seconds': value['delaySeconds'],
         'type': value['type'],
+        'halt_on_failure': value['haltOnFailure'],
     };
 }

@@ -136,9 +136,9 @@ export interface Job {
     /**
      * Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is
      * `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's
-     * `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `children`
-     * that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by
-     * getJob, and absent if the job is claimable. Later releases may add values.
+     * `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `halted` that
+     * an earlier job halts it, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached
+     * that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
      *
      */
     waitingFor?: string;
@@ -256,6 +256,16 @@ export interface Job {
      * The kind of work, by which a worker selects the handler. Absent if the producer did not set it.
      */
     type?: string;
+    /**
+     * Whether the job halts its sequence if it dies or fails. Present only in the `sequence_mode` `wait`.
+     */
+    haltOnFailure?: boolean;
+    /**
+     * True while this dead or failed job halts its sequence, and absent otherwise. Returned only by getJob. End the halt with retryJob,
+     * rerunJob or skipJob.
+     *
+     */
+    haltsSequence?: boolean;
 }
 /**
  * Check if a given object implements the Job interface.

@@ -95,6 +95,8 @@ function JobFromJSONTyped(json, ignoreDiscriminator) {
         'delaySeconds': json['delay_seconds'] == null ? undefined : json['delay_seconds'],
         'parentId': json['parent_id'] == null ? undefined : json['parent_id'],
         'type': json['type'] == null ? undefined : json['type'],
+        'haltOnFailure': json['halt_on_failure'] == null ? undefined : json['halt_on_failure'],
+        'haltsSequence': json['halts_sequence'] == null ? undefined : json['halts_sequence'],
     };
 }
 function JobToJSON(json) {
@@ -157,5 +159,7 @@ function JobToJSONTyped(value, ignoreDiscriminator = false) {
         'delay_seconds': value['delaySeconds'],
         'parent_id': value['parentId'],
         'type': value['type'],
+        'halt_on_failure': value['haltOnFailure'],
+        'halts_sequence': value['haltsSequence'],
     };
 }

@@ -157,6 +157,10 @@ export interface Queue {
      *
      */
     oldestReadyAgeSeconds?: number | bigint;
+    /**
+     * How many sequences of the queue a dead or failed job halts. Absent if there are none. listJobs finds them by `halts_sequence`.
+     */
+    haltedSequences?: number | bigint;
 }
 /**
  * Check if a given object implements the Queue interface.

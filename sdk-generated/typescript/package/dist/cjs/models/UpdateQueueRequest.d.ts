@@ -92,7 +92,7 @@ export interface UpdateQueueRequest {
      */
     nonRetryableReasons?: string;
     /**
-     * The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the default of 5. Unchanged if omitted.
+     * The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the defaults of enqueueJob. Unchanged if omitted.
      *
      */
     maxAttempts?: number | bigint;

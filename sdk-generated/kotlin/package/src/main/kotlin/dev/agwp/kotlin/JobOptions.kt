@@ -28,6 +28,7 @@ class JobOptions internal constructor() {
   var sequenceKey: String? = null
   var sequenceMode: SequenceMode? = null
   var sequenceVersion: Long? = null
+  var haltOnFailure: Boolean? = null
   var maxDelaySeconds: Int? = null
   var startBy: OffsetDateTime? = null
   var delaySeconds: Int? = null
@@ -36,6 +37,6 @@ class JobOptions internal constructor() {
     EnqueueJobRequest(
       queue, payload, priority, runAt, maxAttempts, uniqueKey, subjectDigest, concurrencyKey, traceparent, labels, retryDelaySeconds,
       retryDelayMaxSeconds, nonRetryableReasons, name, after, onDependencyFailure, retryJitterPercent, timeoutSeconds, subject, requestId,
-      sequenceKey, sequenceMode, sequenceVersion, maxDelaySeconds, startBy, delaySeconds,
+      sequenceKey, sequenceMode, sequenceVersion, maxDelaySeconds, startBy, delaySeconds, haltOnFailure = haltOnFailure,
     )
 }

@@ -601,22 +601,23 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param rerunOf Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param isRerun If true, only copies that rerunJob made. If false, only other jobs.
    * @param type Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
+   * @param haltsSequence If true, only dead or failed jobs that halt their sequence. If false, only other jobs.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
    */
-  suspend fun countJobs(groupBy: kotlin.String? = null, queue: kotlin.String? = null, state: kotlin.String? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, nameContains: kotlin.String? = null, rerunOf: kotlin.String? = null, isRerun: kotlin.Boolean? = null, type: kotlin.String? = null, ): CountJobsResponse =
+  suspend fun countJobs(groupBy: kotlin.String? = null, queue: kotlin.String? = null, state: kotlin.String? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, nameContains: kotlin.String? = null, rerunOf: kotlin.String? = null, isRerun: kotlin.Boolean? = null, type: kotlin.String? = null, haltsSequence: kotlin.Boolean? = null, ): CountJobsResponse =
     transport.carry(Call(CountJobsResponse::class.java, "GET", "/v1/job-counts")
       .operationId("countJobs")
-      .query(given("group_by" to groupBy, "queue" to queue, "state" to state, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, "name_contains" to nameContains, "rerun_of" to rerunOf, "is_rerun" to isRerun, "type" to type, )))
+      .query(given("group_by" to groupBy, "queue" to queue, "state" to state, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, "name_contains" to nameContains, "rerun_of" to rerunOf, "is_rerun" to isRerun, "type" to type, "halts_sequence" to haltsSequence, )))
 
   /** Emits all items of [countJobs] as a cold flow that fetches pages on demand. */
-  fun countJobsAll(groupBy: kotlin.String? = null, queue: kotlin.String? = null, state: kotlin.String? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, nameContains: kotlin.String? = null, rerunOf: kotlin.String? = null, isRerun: kotlin.Boolean? = null, type: kotlin.String? = null, ): Flow<JobGroup> =
+  fun countJobsAll(groupBy: kotlin.String? = null, queue: kotlin.String? = null, state: kotlin.String? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, nameContains: kotlin.String? = null, rerunOf: kotlin.String? = null, isRerun: kotlin.Boolean? = null, type: kotlin.String? = null, haltsSequence: kotlin.Boolean? = null, ): Flow<JobGroup> =
     transport.items(Call(CountJobsResponse::class.java, "GET", "/v1/job-counts")
       .operationId("countJobs")
-      .query(given("group_by" to groupBy, "queue" to queue, "state" to state, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, "name_contains" to nameContains, "rerun_of" to rerunOf, "is_rerun" to isRerun, "type" to type, )), "next_page_token", "page_token") { it.groups }
+      .query(given("group_by" to groupBy, "queue" to queue, "state" to state, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, "name_contains" to nameContains, "rerun_of" to rerunOf, "is_rerun" to isRerun, "type" to type, "halts_sequence" to haltsSequence, )), "next_page_token", "page_token") { it.groups }
 
   /**
    * Enqueue a job.
@@ -629,7 +630,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param payload The input for the worker: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. Defaults to the empty object. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
    * @param priority The priority, -2147483648 to 2147483647. Jobs with a higher priority are claimed first. Defaults to 0.
    * @param runAt The earliest time at which the job can be claimed, by the database clock, in the years 1 to 9999. Defaults to now.
-   * @param maxAttempts How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
+   * @param maxAttempts How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, or to 14 in the `sequence_mode` `wait`, which retries for at least an hour. A scheduled run gets 14 only with `halt_on_failure`. A queue's default overrides both.
    * @param uniqueKey A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that job is returned instead. If both jobs have a `type` and the types differ, the call returns `already_exists`.
    * @param subjectDigest The digest of the artifact to validate, as `sha256:` followed by 64 lower-case hex digits.
    * @param concurrencyKey A key that limits concurrency, 1 to 256 characters. Jobs in the queue that share the key are claimed one at a time, or up to the queue's `concurrency_limit_per_key`. Jobs that are waiting on their key do not block other jobs.
@@ -646,12 +647,13 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param subject The git commit or artifact to validate, in lower-case hex: `gitCommit:` followed by 40 or 64 digits, `sha512:` followed by 128 digits, or `sha256:` followed by 64 digits. A required attestation must name this subject, and also the `subject_digest` if the job has both.
    * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`, unique within a batch. For 24 hours, the same principal and ID return the original job in its current state, even if it has finished. The other fields, except `traceparent`, must be the same.
    * @param sequenceKey The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing. `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.
-   * @param sequenceMode What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries, whether they pass or not. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
+   * @param sequenceMode What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries; see `halt_on_failure`. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
    * @param sequenceVersion The version of the job's input, 0 to 9007199254740991. A version below the highest of the `sequence_key` is rejected with the reason `superseded`, so a late request cannot cancel newer work. The highest version is kept until all jobs of the sequence have finished and retention has deleted the last one.
    * @param maxDelaySeconds The longest delay in seconds of a series of jobs that replace each other, 1 to 31536000, counted from the first job's enqueueing. Limits `run_at`, so that constant updates cannot postpone the work forever. Requires the `sequence_mode` `replace`.
    * @param startBy The deadline for the first claim, by the database clock, in the years 1 to 9999. Within a second after it, a job that was never claimed becomes `dead` with the reason `not_started`. Must not be before `run_at`.
    * @param delaySeconds How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot be combined with it.
    * @param type The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
+   * @param haltOnFailure Whether the later jobs of the `sequence_key` wait for an operator if this job dies or completes with the outcome `failed`. The halt ends with retryJob, rerunJob or skipJob, or with a later job in the `sequence_mode` `replace` or `cancel`. True requires a `sequence_key` and the mode `wait`. Defaults to true in that mode, except in the job of a schedule.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
@@ -661,8 +663,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * - `already_exists`:
    * - `failed_precondition`:
    */
-  suspend fun enqueueJob(queue: kotlin.String, payload: Map<String, Any?>? = null, priority: kotlin.Int? = null, runAt: java.time.OffsetDateTime? = null, maxAttempts: kotlin.Long? = null, uniqueKey: kotlin.String? = null, subjectDigest: kotlin.String? = null, concurrencyKey: kotlin.String? = null, traceparent: kotlin.String? = null, labels: kotlin.collections.List<kotlin.String>? = null, retryDelaySeconds: kotlin.Int? = null, retryDelayMaxSeconds: kotlin.Int? = null, nonRetryableReasons: kotlin.String? = null, name: kotlin.String? = null, after: kotlin.collections.List<kotlin.String>? = null, onDependencyFailure: DependencyFailure? = null, retryJitterPercent: kotlin.Int? = null, timeoutSeconds: kotlin.Int? = null, subject: kotlin.String? = null, requestId: kotlin.String? = null, sequenceKey: kotlin.String? = null, sequenceMode: SequenceMode? = null, sequenceVersion: kotlin.Long? = null, maxDelaySeconds: kotlin.Int? = null, startBy: java.time.OffsetDateTime? = null, delaySeconds: kotlin.Int? = null, type: kotlin.String? = null, ): Job =
-    enqueueJob(EnqueueJobRequest(queue = queue, payload = payload?.withItsNulls(), priority = priority, runAt = runAt, maxAttempts = maxAttempts, uniqueKey = uniqueKey, subjectDigest = subjectDigest, concurrencyKey = concurrencyKey, traceparent = traceparent, labels = labels, retryDelaySeconds = retryDelaySeconds, retryDelayMaxSeconds = retryDelayMaxSeconds, nonRetryableReasons = nonRetryableReasons, name = name, after = after, onDependencyFailure = onDependencyFailure, retryJitterPercent = retryJitterPercent, timeoutSeconds = timeoutSeconds, subject = subject, requestId = requestId, sequenceKey = sequenceKey, sequenceMode = sequenceMode, sequenceVersion = sequenceVersion, maxDelaySeconds = maxDelaySeconds, startBy = startBy, delaySeconds = delaySeconds, type = type, ))
+  suspend fun enqueueJob(queue: kotlin.String, payload: Map<String, Any?>? = null, priority: kotlin.Int? = null, runAt: java.time.OffsetDateTime? = null, maxAttempts: kotlin.Long? = null, uniqueKey: kotlin.String? = null, subjectDigest: kotlin.String? = null, concurrencyKey: kotlin.String? = null, traceparent: kotlin.String? = null, labels: kotlin.collections.List<kotlin.String>? = null, retryDelaySeconds: kotlin.Int? = null, retryDelayMaxSeconds: kotlin.Int? = null, nonRetryableReasons: kotlin.String? = null, name: kotlin.String? = null, after: kotlin.collections.List<kotlin.String>? = null, onDependencyFailure: DependencyFailure? = null, retryJitterPercent: kotlin.Int? = null, timeoutSeconds: kotlin.Int? = null, subject: kotlin.String? = null, requestId: kotlin.String? = null, sequenceKey: kotlin.String? = null, sequenceMode: SequenceMode? = null, sequenceVersion: kotlin.Long? = null, maxDelaySeconds: kotlin.Int? = null, startBy: java.time.OffsetDateTime? = null, delaySeconds: kotlin.Int? = null, type: kotlin.String? = null, haltOnFailure: kotlin.Boolean? = null, ): Job =
+    enqueueJob(EnqueueJobRequest(queue = queue, payload = payload?.withItsNulls(), priority = priority, runAt = runAt, maxAttempts = maxAttempts, uniqueKey = uniqueKey, subjectDigest = subjectDigest, concurrencyKey = concurrencyKey, traceparent = traceparent, labels = labels, retryDelaySeconds = retryDelaySeconds, retryDelayMaxSeconds = retryDelayMaxSeconds, nonRetryableReasons = nonRetryableReasons, name = name, after = after, onDependencyFailure = onDependencyFailure, retryJitterPercent = retryJitterPercent, timeoutSeconds = timeoutSeconds, subject = subject, requestId = requestId, sequenceKey = sequenceKey, sequenceMode = sequenceMode, sequenceVersion = sequenceVersion, maxDelaySeconds = maxDelaySeconds, startBy = startBy, delaySeconds = delaySeconds, type = type, haltOnFailure = haltOnFailure, ))
 
   /** Enqueue a job, using a request object. */
   suspend fun enqueueJob(request: EnqueueJobRequest): Job =
@@ -929,22 +931,23 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param rerunOf Only the copies that rerunJob made of this job: a `job_id` of 1 to 64 characters of `A-Z a-z 0-9 _ -`.
    * @param isRerun If true, only copies that rerunJob made. If false, only other jobs.
    * @param type Only jobs of this `type`, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`.
+   * @param haltsSequence If true, only dead or failed jobs that halt their sequence. If false, only other jobs.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
    */
-  suspend fun listJobs(queue: kotlin.String? = null, state: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, nameContains: kotlin.String? = null, rerunOf: kotlin.String? = null, isRerun: kotlin.Boolean? = null, type: kotlin.String? = null, ): ListJobsResponse =
+  suspend fun listJobs(queue: kotlin.String? = null, state: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, nameContains: kotlin.String? = null, rerunOf: kotlin.String? = null, isRerun: kotlin.Boolean? = null, type: kotlin.String? = null, haltsSequence: kotlin.Boolean? = null, ): ListJobsResponse =
     transport.carry(Call(ListJobsResponse::class.java, "GET", "/v1/jobs")
       .operationId("listJobs")
-      .query(given("queue" to queue, "state" to state, "page_size" to pageSize, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, "name_contains" to nameContains, "rerun_of" to rerunOf, "is_rerun" to isRerun, "type" to type, )))
+      .query(given("queue" to queue, "state" to state, "page_size" to pageSize, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, "name_contains" to nameContains, "rerun_of" to rerunOf, "is_rerun" to isRerun, "type" to type, "halts_sequence" to haltsSequence, )))
 
   /** Emits all items of [listJobs] as a cold flow that fetches pages on demand. */
-  fun listJobsAll(queue: kotlin.String? = null, state: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, nameContains: kotlin.String? = null, rerunOf: kotlin.String? = null, isRerun: kotlin.Boolean? = null, type: kotlin.String? = null, ): Flow<Job> =
+  fun listJobsAll(queue: kotlin.String? = null, state: kotlin.String? = null, pageSize: kotlin.Int? = null, pageToken: kotlin.String? = null, labels: kotlin.String? = null, worker: kotlin.String? = null, outcome: kotlin.String? = null, errorReason: kotlin.String? = null, text: kotlin.String? = null, createdAfter: java.time.OffsetDateTime? = null, createdBefore: java.time.OffsetDateTime? = null, name: kotlin.String? = null, uniqueKey: kotlin.String? = null, concurrencyKey: kotlin.String? = null, sequenceKey: kotlin.String? = null, idSuffix: kotlin.String? = null, parentId: kotlin.String? = null, nameContains: kotlin.String? = null, rerunOf: kotlin.String? = null, isRerun: kotlin.Boolean? = null, type: kotlin.String? = null, haltsSequence: kotlin.Boolean? = null, ): Flow<Job> =
     transport.items(Call(ListJobsResponse::class.java, "GET", "/v1/jobs")
       .operationId("listJobs")
-      .query(given("queue" to queue, "state" to state, "page_size" to pageSize, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, "name_contains" to nameContains, "rerun_of" to rerunOf, "is_rerun" to isRerun, "type" to type, )), "next_page_token", "page_token") { it.jobs }
+      .query(given("queue" to queue, "state" to state, "page_size" to pageSize, "page_token" to pageToken, "labels" to labels, "worker" to worker, "outcome" to outcome, "error_reason" to errorReason, "text" to text, "created_after" to createdAfter, "created_before" to createdBefore, "name" to name, "unique_key" to uniqueKey, "concurrency_key" to concurrencyKey, "sequence_key" to sequenceKey, "id_suffix" to idSuffix, "parent_id" to parentId, "name_contains" to nameContains, "rerun_of" to rerunOf, "is_rerun" to isRerun, "type" to type, "halts_sequence" to haltsSequence, )), "next_page_token", "page_token") { it.jobs }
 
   /**
    * Release a claim without using an attempt.
@@ -979,7 +982,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Rerun a finished job.
    *
-   * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled.
+   * Enqueues a copy of a finished job and returns the copy, whose `rerun_of` names the original. The original and its attestation never change.  Jobs that were blocked or cancelled because the original did not pass, directly or indirectly, keep their IDs and are queued again behind the copy. Jobs that a user cancelled stay cancelled. If the original halts its sequence, the copy takes its place in it.
    *
    * If the response is lost, the request is not retried; read the current state to see whether it took effect.
    *
@@ -1000,7 +1003,7 @@ open class Operations internal constructor(internal val transport: Transport) {
   /**
    * Retry a dead or cancelled job.
    *
-   * Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one. `attempts` is not reset.
+   * Requeues the job immediately and allows at least one more attempt. If `max_attempts` is exhausted, it is increased by one. `attempts` is not reset. A job that halts its sequence keeps its place in it.
    *
    * If the response is lost, the request is not retried; read the current state to see whether it took effect.
    *
@@ -1017,6 +1020,26 @@ open class Operations internal constructor(internal val transport: Transport) {
   suspend fun retryJob(jobId: String, ): Job =
     transport.carry(Call(Job::class.java, "POST", "/v1/jobs/{job_id}/retry", jobId)
       .operationId("retryJob"))
+
+  /**
+   * Let a sequence continue after a failed job.
+   *
+   * Ends the halt that a dead or failed job has caused, so that the later jobs of its `sequence_key` run without it. The job itself does not change, and retention may delete it afterwards.
+   *
+   * If the response is lost, the request is not retried; read the current state to see whether it took effect.
+   *
+   * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
+   * - `unauthenticated`:
+   * - `permission_denied`:
+   * - `invalid_argument`:
+   * - `not_found`:
+   * - `failed_precondition`:
+   */
+  suspend fun skipJob(jobId: String, ): Job =
+    transport.carry(Call(Job::class.java, "POST", "/v1/jobs/{job_id}/skip", jobId)
+      .operationId("skipJob"))
 
   /**
    * Acquire an exclusive lease on paths.
@@ -1270,7 +1293,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param retryDelaySeconds The delay in seconds before a job's second attempt, 1 to 86400. It applies when a worker fails an attempt without its own `retry_delay_seconds`, or when a lease expires. The delay doubles with each further attempt, and after a failure `retry_jitter_percent` shortens it. With this setting, a claim ends as soon as its lease expires, not only when another worker claims the job. Leases that had already expired are not affected. 0 restores the default: about one second after a failure, and no delay after a lease expires. Unchanged if omitted.
    * @param retryDelayMaxSeconds The cap in seconds on every delay derived from this queue's `retry_delay_seconds`, including the first, 1 to 86400. Set both to the same value for a constant delay. 0 restores the default: 3600 or `retry_delay_seconds`, whichever is greater. Unchanged if omitted.
    * @param nonRetryableReasons Comma-separated failJob `reason` values that make a job `dead` immediately, at most 4096 characters. An empty string means none. Unchanged if omitted.
-   * @param maxAttempts The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the default of 5. Unchanged if omitted.
+   * @param maxAttempts The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the defaults of enqueueJob. Unchanged if omitted.
    * @param deadLetterQueue Another queue that receives a copy of each job that becomes `dead`, at most 128 characters of `A-Z a-z 0-9 . _ : -`. An empty string means none. The copy has the same payload, priority, subject, labels and trace, and refers to the original in `dead_letter_of`. The original remains and can be retried. A copy that dies is not copied again. Setting this field also requires the `enqueue` scope. Unchanged if omitted.
    * @param retryJitterPercent The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. Initially 50. Unchanged if omitted.
    * @param timeoutSeconds How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to jobs that are enqueued from now on. 0 removes the default. Unchanged if omitted.

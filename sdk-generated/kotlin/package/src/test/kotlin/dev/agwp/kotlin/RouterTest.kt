@@ -150,6 +150,7 @@ class RouterTest {
       after = listOf("other")
       onDependencyFailure = DependencyFailure.KEEP
       timeoutSeconds = 6
+      haltOnFailure = false
     }
     var options = emptyMap<String, Any?>()
 

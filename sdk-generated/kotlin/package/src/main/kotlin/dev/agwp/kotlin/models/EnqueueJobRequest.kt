@@ -38,7 +38,7 @@ import com.fasterxml.jackson.annotation.JsonValue
  * @param payload The input for the worker: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. Defaults to the empty object. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
  * @param priority The priority, -2147483648 to 2147483647. Jobs with a higher priority are claimed first. Defaults to 0.
  * @param runAt The earliest time at which the job can be claimed, by the database clock, in the years 1 to 9999. Defaults to now.
- * @param maxAttempts How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.
+ * @param maxAttempts How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, or to 14 in the `sequence_mode` `wait`, which retries for at least an hour. A scheduled run gets 14 only with `halt_on_failure`. A queue's default overrides both.
  * @param uniqueKey A deduplication key that makes the call idempotent, 1 to 256 characters. If an unfinished job has the same queue and key, that job is returned instead. If both jobs have a `type` and the types differ, the call returns `already_exists`.
  * @param subjectDigest The digest of the artifact to validate, as `sha256:` followed by 64 lower-case hex digits.
  * @param concurrencyKey A key that limits concurrency, 1 to 256 characters. Jobs in the queue that share the key are claimed one at a time, or up to the queue's `concurrency_limit_per_key`. Jobs that are waiting on their key do not block other jobs.
@@ -55,12 +55,13 @@ import com.fasterxml.jackson.annotation.JsonValue
  * @param subject The git commit or artifact to validate, in lower-case hex: `gitCommit:` followed by 40 or 64 digits, `sha512:` followed by 128 digits, or `sha256:` followed by 64 digits. A required attestation must name this subject, and also the `subject_digest` if the job has both.
  * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`, unique within a batch. For 24 hours, the same principal and ID return the original job in its current state, even if it has finished. The other fields, except `traceparent`, must be the same.
  * @param sequenceKey The job's sequence, 1 to 256 characters. Jobs of one queue and key run one at a time, in the order of their enqueueing. `sequence_mode` decides what happens to the earlier unfinished jobs. `sequence_mode` and `sequence_version` require this field.
- * @param sequenceMode What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries, whether they pass or not. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
+ * @param sequenceMode What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries; see `halt_on_failure`. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.
  * @param sequenceVersion The version of the job's input, 0 to 9007199254740991. A version below the highest of the `sequence_key` is rejected with the reason `superseded`, so a late request cannot cancel newer work. The highest version is kept until all jobs of the sequence have finished and retention has deleted the last one.
  * @param maxDelaySeconds The longest delay in seconds of a series of jobs that replace each other, 1 to 31536000, counted from the first job's enqueueing. Limits `run_at`, so that constant updates cannot postpone the work forever. Requires the `sequence_mode` `replace`.
  * @param startBy The deadline for the first claim, by the database clock, in the years 1 to 9999. Within a second after it, a job that was never claimed becomes `dead` with the reason `not_started`. Must not be before `run_at`.
  * @param delaySeconds How many seconds after its enqueueing the job becomes claimable, 0 to 31536000. Sets `run_at` by the database clock, and cannot be combined with it.
  * @param type The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.
+ * @param haltOnFailure Whether the later jobs of the `sequence_key` wait for an operator if this job dies or completes with the outcome `failed`. The halt ends with retryJob, rerunJob or skipJob, or with a later job in the `sequence_mode` `replace` or `cancel`. True requires a `sequence_key` and the mode `wait`. Defaults to true in that mode, except in the job of a schedule.
  */
 
 
@@ -86,7 +87,7 @@ data class EnqueueJobRequest (
     @get:JsonProperty("run_at")
     val runAt: java.time.OffsetDateTime? = null,
 
-    /* How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, unless the queue sets another default.  */
+    /* How many attempts are allowed before the job becomes `dead`, 1 to 1000000. Defaults to 5, or to 14 in the `sequence_mode` `wait`, which retries for at least an hour. A scheduled run gets 14 only with `halt_on_failure`. A queue's default overrides both.  */
     @param:JsonProperty("max_attempts")
     @get:JsonProperty("max_attempts")
     val maxAttempts: kotlin.Long? = null,
@@ -171,7 +172,7 @@ data class EnqueueJobRequest (
     @get:JsonProperty("sequence_key")
     val sequenceKey: kotlin.String? = null,
 
-    /* What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries, whether they pass or not. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.  */
+    /* What happens to the earlier unfinished jobs of the `sequence_key`. With `wait`, they finish first, including their retries; see `halt_on_failure`. With `replace`, queued jobs are cancelled and a claimed job finishes first. With `cancel`, all are cancelled. One job can cancel at most 100. `after` can be combined only with `cancel`. Defaults to wait.  */
     @param:JsonProperty("sequence_mode")
     @get:JsonProperty("sequence_mode")
     val sequenceMode: SequenceMode? = null,
@@ -199,7 +200,12 @@ data class EnqueueJobRequest (
     /* The kind of work, 1 to 256 characters of `A-Z a-z 0-9 . _ : -`. Workers select the handler by it, so one queue can hold many kinds. Claims ignore it: a worker releases a job whose type it does not know. Reruns and dead letters keep the type.  */
     @param:JsonProperty("type")
     @get:JsonProperty("type")
-    val type: kotlin.String? = null
+    val type: kotlin.String? = null,
+
+    /* Whether the later jobs of the `sequence_key` wait for an operator if this job dies or completes with the outcome `failed`. The halt ends with retryJob, rerunJob or skipJob, or with a later job in the `sequence_mode` `replace` or `cancel`. True requires a `sequence_key` and the mode `wait`. Defaults to true in that mode, except in the job of a schedule.  */
+    @param:JsonProperty("halt_on_failure")
+    @get:JsonProperty("halt_on_failure")
+    val haltOnFailure: kotlin.Boolean? = null
 
 ) {
 

@@ -58,7 +58,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param nextJob The job claimed by `claim_next`. Present only in the response to a call with `claim_next`, and only if a job was claimable. The other fields describe the original job before that claim. A failed job with no retry delay can be its own next job.
  * @param attestationKeyId The ID of the key that signed the stored attestation: `sha256:<64 lower-case hex digits>` of the public key (DER SubjectPublicKeyInfo). The server verified the signature on completion, against the keys of the holder's principal. Absent if the attestation is not signed with such a key, or is not a Statement about this job, its subjects and this claim.
  * @param concurrencyKey Jobs in the queue that share this key are claimed one at a time, or up to the queue's per-key limit.
- * @param waitingFor Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
+ * @param waitingFor Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `halted` that an earlier job halts it, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
  * @param traceparent The trace in which the job was enqueued, in W3C Trace Context `traceparent` format. A worker that continues this trace appears in the same trace as the producer.
  * @param claimedAt When the most recent claim started. Absent if the job was never claimed, or if the time was not recorded.
  * @param labels The labels set by the producer, for filtering with listJobs.
@@ -84,6 +84,8 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param delaySeconds The delay in seconds from which the server computed the first `run_at`.
  * @param parentId The `job_id` of the job whose step enqueued this job.
  * @param type The kind of work, by which a worker selects the handler. Absent if the producer did not set it.
+ * @param haltOnFailure Whether the job halts its sequence if it dies or fails. Present only in the `sequence_mode` `wait`.
+ * @param haltsSequence True while this dead or failed job halts its sequence, and absent otherwise. Returned only by getJob. End the halt with retryJob, rerunJob or skipJob.
  */
 
 
@@ -219,7 +221,7 @@ data class Job (
     @get:JsonProperty("concurrency_key")
     val concurrencyKey: kotlin.String? = null,
 
-    /* Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.  */
+    /* Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `halted` that an earlier job halts it, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.  */
     @param:JsonProperty("waiting_for")
     @get:JsonProperty("waiting_for")
     val waitingFor: kotlin.String? = null,
@@ -347,7 +349,17 @@ data class Job (
     /* The kind of work, by which a worker selects the handler. Absent if the producer did not set it. */
     @param:JsonProperty("type")
     @get:JsonProperty("type")
-    val type: kotlin.String? = null
+    val type: kotlin.String? = null,
+
+    /* Whether the job halts its sequence if it dies or fails. Present only in the `sequence_mode` `wait`. */
+    @param:JsonProperty("halt_on_failure")
+    @get:JsonProperty("halt_on_failure")
+    val haltOnFailure: kotlin.Boolean? = null,
+
+    /* True while this dead or failed job halts its sequence, and absent otherwise. Returned only by getJob. End the halt with retryJob, rerunJob or skipJob.  */
+    @param:JsonProperty("halts_sequence")
+    @get:JsonProperty("halts_sequence")
+    val haltsSequence: kotlin.Boolean? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
 

@@ -63,6 +63,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param rateLimitPerKeyPeriodSeconds The length of the `rate_limit_per_key` window in seconds. Absent if the queue has no such limit.
  * @param demand How many jobs could be running now, for autoscalers: the claimed jobs, plus up to 1,000 claimable jobs whose keys have room, within `concurrency_limit`. A paused queue counts only claimed jobs.
  * @param oldestReadyAgeSeconds Like `oldest_claimable_age_seconds`, but without the jobs that wait for a limit of their `concurrency_key`. Absent if there are no others.
+ * @param haltedSequences How many sequences of the queue a dead or failed job halts. Absent if there are none. listJobs finds them by `halts_sequence`.
  */
 
 
@@ -211,7 +212,12 @@ data class Queue (
     /* Like `oldest_claimable_age_seconds`, but without the jobs that wait for a limit of their `concurrency_key`. Absent if there are no others.  */
     @param:JsonProperty("oldest_ready_age_seconds")
     @get:JsonProperty("oldest_ready_age_seconds")
-    val oldestReadyAgeSeconds: kotlin.Long? = null
+    val oldestReadyAgeSeconds: kotlin.Long? = null,
+
+    /* How many sequences of the queue a dead or failed job halts. Absent if there are none. listJobs finds them by `halts_sequence`. */
+    @param:JsonProperty("halted_sequences")
+    @get:JsonProperty("halted_sequences")
+    val haltedSequences: kotlin.Long? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
 

@@ -47,7 +47,7 @@ import com.fasterxml.jackson.annotation.JsonValue
  * @param retryDelaySeconds The delay in seconds before a job's second attempt, 1 to 86400. It applies when a worker fails an attempt without its own `retry_delay_seconds`, or when a lease expires. The delay doubles with each further attempt, and after a failure `retry_jitter_percent` shortens it. With this setting, a claim ends as soon as its lease expires, not only when another worker claims the job. Leases that had already expired are not affected. 0 restores the default: about one second after a failure, and no delay after a lease expires. Unchanged if omitted.
  * @param retryDelayMaxSeconds The cap in seconds on every delay derived from this queue's `retry_delay_seconds`, including the first, 1 to 86400. Set both to the same value for a constant delay. 0 restores the default: 3600 or `retry_delay_seconds`, whichever is greater. Unchanged if omitted.
  * @param nonRetryableReasons Comma-separated failJob `reason` values that make a job `dead` immediately, at most 4096 characters. An empty string means none. Unchanged if omitted.
- * @param maxAttempts The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the default of 5. Unchanged if omitted.
+ * @param maxAttempts The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the defaults of enqueueJob. Unchanged if omitted.
  * @param deadLetterQueue Another queue that receives a copy of each job that becomes `dead`, at most 128 characters of `A-Z a-z 0-9 . _ : -`. An empty string means none. The copy has the same payload, priority, subject, labels and trace, and refers to the original in `dead_letter_of`. The original remains and can be retried. A copy that dies is not copied again. Setting this field also requires the `enqueue` scope. Unchanged if omitted.
  * @param retryJitterPercent The maximum percentage by which the retry delay after a failure is randomly shortened, 0 to 100. Jitter spreads out the retries of jobs that failed together; 0 disables it. Initially 50. Unchanged if omitted.
  * @param timeoutSeconds How many seconds each attempt may run, 1 to 2592000, for jobs without their own timeout. The value applies to jobs that are enqueued from now on. 0 removes the default. Unchanged if omitted.
@@ -130,7 +130,7 @@ data class UpdateQueueRequest (
     @get:JsonProperty("non_retryable_reasons")
     val nonRetryableReasons: kotlin.String? = null,
 
-    /* The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the default of 5. Unchanged if omitted.  */
+    /* The default `max_attempts` for jobs enqueued from now on, 1 to 1000000. 0 restores the defaults of enqueueJob. Unchanged if omitted.  */
     @param:JsonProperty("max_attempts")
     @get:JsonProperty("max_attempts")
     val maxAttempts: kotlin.Long? = null,
