@@ -26,7 +26,7 @@ final class GuardsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"Leases, LeasesMax = 3", "RestoredLeases, Lift = 2", "Integrations, ChangesMax = 4", "Sealing, EventsMax = 4", "Archive, TimeMax = 3",
+  @CsvSource({"Leases, LeasesMax = 3", "RestoredLeases, Lift = 2", "Integrations, ChangesMax = 4", "Sealing, EventsMax = 5", "Archive, TimeMax = 3",
       "Cut, Events = 3"})
   void a_model_keeps_every_promise_in_longer_histories_too(String model, String bound) {
     Tlc.check(model, model, bound).holds(10_000);
