@@ -92,9 +92,9 @@
         lease_expires_at &lt;= now_ms + 400
     - file: dev/agwp/server/job/store/DueJobMapper.xml
       from: |-
-        where due_at between #{dueAtMin} and (select now_ms from clock)
+        where recheck_at between #{dueAtMin} and (select now_ms from clock)
       to: |-
-        where due_at between #{dueAtMin} and (select now_ms from clock) + 400
+        where recheck_at between #{dueAtMin} and (select now_ms from clock) + 400
     - file: dev/agwp/server/job/store/ClaimMapper.xml
       from: |-
         lease_expires_at &lt;= (select now_ms from clock)

@@ -9,28 +9,35 @@ import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.gate.resource.GateMapper;
 import dev.agwp.server.job.artifact.ArtifactMapper;
 import dev.agwp.server.job.bulk.JobChangeMapper;
-import dev.agwp.server.job.deadline.DeadlineMapper;
 import dev.agwp.server.job.graph.DependencyMapper;
 import dev.agwp.server.job.idempotency.RequestMapper;
 import dev.agwp.server.job.log.LogMapper;
 import dev.agwp.server.job.sequence.SequenceMapper;
 import dev.agwp.server.job.step.StepMapper;
+import dev.agwp.server.job.store.AttemptErrorMapper;
 import dev.agwp.server.job.store.ClaimMapper;
+import dev.agwp.server.job.store.DeadlineMapper;
 import dev.agwp.server.job.store.DueJobMapper;
+import dev.agwp.server.job.store.EnqueueMapper;
 import dev.agwp.server.job.store.HolderMapper;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.KeptKeyMapper;
+import dev.agwp.server.job.store.RemovalMapper;
 import dev.agwp.server.job.store.RestoreMapper;
 import dev.agwp.server.job.store.ReuseMapper;
 import dev.agwp.server.job.store.SearchMapper;
+import dev.agwp.server.job.store.StateMapper;
 import dev.agwp.server.job.write.BookmarkMapper;
+import dev.agwp.server.job.write.LateJobs;
 import dev.agwp.server.job.write.SettledPortion;
 import dev.agwp.server.lease.LeaseMapper;
 import dev.agwp.server.lease.integration.IntegrationMapper;
 import dev.agwp.server.operations.DatabaseMapper;
 import dev.agwp.server.operations.SchemaMapper;
 import dev.agwp.server.queue.AfterCommit;
+import dev.agwp.server.queue.CountMapper;
 import dev.agwp.server.queue.HistoryMapper;
+import dev.agwp.server.queue.JobCounts;
 import dev.agwp.server.queue.KnownQueues;
 import dev.agwp.server.queue.NewQueues;
 import dev.agwp.server.queue.QueueMapper;
@@ -83,8 +90,9 @@ public final class AgwpDatabase {
             LeaseMapper.class, IntegrationMapper.class, RemovedMapper.class, RetentionMapper.class, DatabaseMapper.class, ScheduleMapper.class,
             JobChangeMapper.class, DependencyMapper.class, WebhookMapper.class, BookmarkMapper.class, KeptKeyMapper.class, HistoryMapper.class,
             ArtifactMapper.class, ReuseMapper.class, GateMapper.class, RequestMapper.class, SequenceMapper.class, DeadlineMapper.class,
-            StepMapper.class, FairMapper.class),
+            StepMapper.class, FairMapper.class,
+            EnqueueMapper.class, StateMapper.class, AttemptErrorMapper.class, RemovalMapper.class, CountMapper.class),
         Map.of(NewQueues.class, () -> new NewQueues(knownQueues), AfterCommit.class, AfterCommit::new, AuditLog.class, AuditLog::new,
-            SettledPortion.class, SettledPortion::new));
+            SettledPortion.class, SettledPortion::new, JobCounts.class, JobCounts::new, LateJobs.class, LateJobs::new));
   }
 }

@@ -19,17 +19,17 @@ import dev.agwp.server.job.JobResource;
 import dev.agwp.server.job.JobWaiters;
 import dev.agwp.server.job.ReusableResultResource;
 import dev.agwp.server.job.artifact.ArtifactResource;
+import dev.agwp.server.job.blocked.BlockedJobs;
+import dev.agwp.server.job.blocked.NextInSequence;
 import dev.agwp.server.job.bulk.JobChangeResource;
 import dev.agwp.server.job.bulk.JobChanges;
 import dev.agwp.server.job.claim.ClaimWaiters;
 import dev.agwp.server.job.claim.JobClaimer;
 import dev.agwp.server.job.deadline.StartDeadlines;
-import dev.agwp.server.job.graph.BlockedJobs;
 import dev.agwp.server.job.idempotency.ExpiredRequests;
 import dev.agwp.server.job.log.LogResource;
 import dev.agwp.server.job.log.LogWaiters;
 import dev.agwp.server.job.log.LogWakeups;
-import dev.agwp.server.job.sequence.SequenceRetries;
 import dev.agwp.server.job.step.StepResource;
 import dev.agwp.server.job.write.Bookmarks;
 import dev.agwp.server.job.write.DueJobs;
@@ -47,7 +47,7 @@ import dev.agwp.server.operations.RootResource;
 import dev.agwp.server.operations.SetUp;
 import dev.agwp.server.operations.StoredSeries;
 import dev.agwp.server.problem.ApiException;
-import dev.agwp.server.queue.EndedCounts;
+import dev.agwp.server.queue.CountTotals;
 import dev.agwp.server.queue.HistoryRecorder;
 import dev.agwp.server.queue.LimitedQueues;
 import dev.agwp.server.queue.QueueActivity;
@@ -114,16 +114,15 @@ public final class AgwpServer implements AutoCloseable {
     LogWaiters logWaiters = new LogWaiters(database);
     LeaseWaiters leaseWaiters = new LeaseWaiters(database);
     EventWaiters eventWaiters = new EventWaiters(database);
-    Counter expiredLeases = counter(metrics, "agwp.leases.expired", "Expired leases that this server detected");
     replicas = database.hasReplicas() ? replicaSignals(waiters, leaseWaiters) : null;
     QueueSignals signals = new QueueSignals(waiters::wake, queue -> tellReplicas(QueueSignals.CHANNEL, queue));
     LimitedQueues limitedQueues = new LimitedQueues(database, signals);
     Bookmarks bookmarks = new Bookmarks(database);
     QueueActivity activity = new QueueActivity();
     HistoryRecorder historyRecorder = new HistoryRecorder(database, activity);
-    JobWrites writes = new JobWrites(new LogWakeups(logWaiters, new SequenceRetries(new ValidatedChanges())), limitedQueues, bookmarks, signals,
+    JobWrites writes = new JobWrites(new LogWakeups(logWaiters, new ValidatedChanges()), limitedQueues, bookmarks, signals,
         new JobMeters(metrics, activity), jobWaiters::wake);
-    DueJobs dueJobs = new DueJobs(database, writes, signals, expiredLeases);
+    DueJobs dueJobs = new DueJobs(database, writes);
     sequencer = new Sequencer(database, counter(metrics, "agwp.audit.events.sealed", "Audit log events that this server sealed"),
         eventWaiters::wake, options.compress());
     ReadAudit readAudit = new ReadAudit(database, options.audit().key());
@@ -135,14 +134,15 @@ public final class AgwpServer implements AutoCloseable {
         : new CheckpointFiles(database, options.audit().key(), options.audit().folder());
     gauge(metrics, "agwp.retention.configured", "1 if this server has a default retention period for finished jobs",
         () -> options.retention().deletesJobs() ? 1 : 0);
-    EndedCounts endedCounts = new EndedCounts(database);
+    CountTotals countTotals = new CountTotals(database);
     ReadQueues readQueues = new ReadQueues(database);
     WorkerContacts workerContacts = new WorkerContacts(System::nanoTime);
     WorkerRecorder workerRecorder = new WorkerRecorder(database, workerContacts);
-    JobOperations jobs = JobOperations.on(database, writes, new JobClaimer(writes, limitedQueues, bookmarks), signals, dueJobs, waiters, metrics,
+    JobOperations jobs = JobOperations.on(database, writes, new JobClaimer(writes, limitedQueues, bookmarks), waiters, metrics,
         workerContacts, options.requireFencing(), options.compress());
     jobChanges = new JobChanges(database, writes);
     BlockedJobs blockedJobs = new BlockedJobs(database, writes);
+    NextInSequence nextInSequence = new NextInSequence(database, writes);
     StartDeadlines startDeadlines = new StartDeadlines(database, writes);
     ExpiredRequests expiredRequests = new ExpiredRequests(database);
     Deliveries deliveries = new Deliveries(database, options.webhooks(), metrics);
@@ -208,7 +208,7 @@ public final class AgwpServer implements AutoCloseable {
       services.add(fullServer, checkpoints::start, checkpoints::close);
     }
     services.add(sequencer::start, sequencer::close);
-    services.add(fullServer, endedCounts::start, endedCounts::close);
+    services.add(fullServer, countTotals::start, countTotals::close);
     services.add(fullServer, workerRecorder::start, workerRecorder::close);
     services.add(fullServer, historyRecorder::start, historyRecorder::close);
     services.add(fullServer, cutLog::start, cutLog::close);
@@ -220,6 +220,7 @@ public final class AgwpServer implements AutoCloseable {
     services.add(fullServer, dueJobs::start, dueJobs::close);
     services.add(fullServer, deliveries::start, deliveries::close);
     services.add(fullServer, blockedJobs::start, blockedJobs::close);
+    services.add(fullServer, nextInSequence::start, nextInSequence::close);
     services.add(fullServer, startDeadlines::start, startDeadlines::close);
     services.add(fullServer, expiredRequests::start, expiredRequests::close);
     services.add(fullServer, jobChanges::start, jobChanges::close);

@@ -64,7 +64,7 @@ final class JobOnServer implements OnServer.Movable {
         case "cancel" -> applied(client.cancelJob(jobId));
         case "retry" -> applied(client.retryJob(jobId));
         // What would end the job is due only once the model ends it: the server must not come first.
-        case "lease runs out" -> set(step.isToBeSettled() ? "lease_expires_at = 1" : "lease_expires_at = 1, due_at = 1");
+        case "lease runs out" -> set(step.isToBeSettled() ? "lease_expires_at = 1" : "lease_expires_at = 1, recheck_at = 1");
         case "settle" -> settle();
         default -> throw new AssertionError("nobody knows how to " + step.call());
       };
@@ -102,7 +102,7 @@ final class JobOnServer implements OnServer.Movable {
   private String claim(Step step, String worker) {
     boolean settles = step.row().get("state").equals("dead") && seen.getState().equals(JobState.CLAIMED);
     if (settles) {
-      set("due_at = 1");
+      set("recheck_at = 1");
     }
     // On PostgreSQL the server may just look at the job by itself, and a claim would pass it by.
     List<Job> jobs = client.claimJob(new ClaimJobRequest().queues(List.of(queue)).worker(worker).requestId(queue + "." + step.of())
@@ -123,7 +123,7 @@ final class JobOnServer implements OnServer.Movable {
   }
 
   private String settle() {
-    set("due_at = 1");
+    set("recheck_at = 1");
     // Whoever claims looks at what is due before, in every queue.
     client.claimJob(new ClaimJobRequest().queues(List.of("nothing")).worker("c"));
     awaitEnd();

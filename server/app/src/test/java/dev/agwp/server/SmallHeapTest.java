@@ -157,7 +157,7 @@ final class SmallHeapTest {
       }
 
       try (Connection file = DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("agwp.db"))) {
-        file.prepareStatement("update job set lease_expires_at = 1, due_at = 1").executeUpdate();
+        file.prepareStatement("update job set lease_expires_at = 1, recheck_at = 1").executeUpdate();
       }
 
       await().atMost(Duration.ofSeconds(60)).until(() -> api.get("/v1/queues/letters").json().at("/depth/queued").asInt() == 120);

@@ -42,6 +42,8 @@ final class EnqueueRules {
       rejectIf(job.getAfter() != null && !job.getAfter().isEmpty() && job.getSequenceMode() != SequenceMode.CANCEL,
           "after", "can be combined with sequence_key only if sequence_mode is cancel");
     }
+    boolean waits = job.getSequenceKey() != null && (job.getSequenceMode() == null || job.getSequenceMode() == SequenceMode.WAIT);
+    rejectIf(Boolean.TRUE.equals(job.getHaltOnFailure()) && !waits, "halt_on_failure", "requires sequence_key and the sequence_mode wait");
     rejectIf(job.getMaxDelaySeconds() != null && job.getSequenceMode() != SequenceMode.REPLACE,
         "max_delay_seconds", "requires the sequence_mode replace");
   }

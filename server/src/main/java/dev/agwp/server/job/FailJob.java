@@ -3,15 +3,10 @@ package dev.agwp.server.job;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.Failure;
 import dev.agwp.server.job.store.HolderCall;
-import dev.agwp.server.job.store.JobRow;
-import dev.agwp.server.job.write.DueJobs;
-import dev.agwp.server.job.write.WriteResult;
-import dev.agwp.server.job.write.WriteResult.Applied;
 import dev.agwp.server.message.FailJobRequest;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.message.JobFailure;
 import dev.agwp.server.message.JobResults;
-import dev.agwp.server.queue.QueueSignals;
 import dev.agwp.server.request.RequestContext;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -23,29 +18,19 @@ public final class FailJob {
   private static final int PERMILLE_MAX = 1_000;
 
   private final HolderCallExecutor executor;
-  private final QueueSignals signals;
-  private final DueJobs dueJobs;
 
-  FailJob(HolderCallExecutor executor, QueueSignals signals, DueJobs dueJobs) {
+  FailJob(HolderCallExecutor executor) {
     this.executor = executor;
-    this.signals = signals;
-    this.dueJobs = dueJobs;
   }
 
   Job one(RequestContext context, String jobId, FailJobRequest request) {
-    return ManyCalls.toJob(context.caller(), execute(context, List.of(failure(context, jobId, request))).get(0));
+    return ManyCalls.toJob(context.caller(), executor.execute(context, List.of(failure(context, jobId, request))).get(0));
   }
 
   JobResults all(RequestContext context, List<JobFailure> requests) {
     List<Failure> failures = ManyCalls.of("failures", "failure", requests,
         each -> failure(context, each.getJobId(), each.getFailure()));
-    return ManyCalls.toMessage(context.caller(), execute(context, failures));
-  }
-
-  private List<WriteResult> execute(RequestContext context, List<Failure> failures) {
-    List<WriteResult> results = executor.execute(context, failures);
-    results.stream().filter(Applied.class::isInstance).forEach(result -> announce(result.jobs().get(0)));
-    return results;
+    return ManyCalls.toMessage(context.caller(), executor.execute(context, failures));
   }
 
   private Failure failure(RequestContext context, String jobId, FailJobRequest request) {
@@ -58,12 +43,5 @@ public final class FailJob {
         ThreadLocalRandom.current().nextInt(PERMILLE_MAX + 1),
         Boolean.TRUE.equals(request.getTerminal()),
         Claiming.next(context.caller(), call, request.getClaimNext()));
-  }
-
-  private void announce(JobRow ended) {
-    if (ended.isQueued()) {
-      dueJobs.mayBeDueIn(ended.runAt() - ended.updatedAt());
-      signals.mayBeClaimable(ended.queue());
-    }
   }
 }

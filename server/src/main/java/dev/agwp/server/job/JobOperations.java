@@ -5,9 +5,7 @@ import dev.agwp.server.job.claim.ClaimJob;
 import dev.agwp.server.job.claim.ClaimWaiters;
 import dev.agwp.server.job.claim.JobClaimer;
 import dev.agwp.server.job.write.BatchWriter;
-import dev.agwp.server.job.write.DueJobs;
 import dev.agwp.server.job.write.JobWrites;
-import dev.agwp.server.queue.QueueSignals;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.worker.WorkerContacts;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -23,6 +21,7 @@ public record JobOperations(
     CancelJob cancel,
     RetryJob retry,
     RerunJob rerun,
+    SkipJob skip,
     ReadJobs read,
     SearchJobs search) {
 
@@ -31,21 +30,22 @@ public record JobOperations(
    * @param compress whether attestations are stored compressed
    */
   public static JobOperations on(
-      Database database, JobWrites writes, JobClaimer claimer, QueueSignals signals, DueJobs dueJobs, ClaimWaiters waiters, MeterRegistry metrics,
+      Database database, JobWrites writes, JobClaimer claimer, ClaimWaiters waiters, MeterRegistry metrics,
       WorkerContacts contacts, boolean fencingRequired, boolean compress) {
-    BatchWriter writer = new BatchWriter(database, writes, claimer, dueJobs, metrics);
+    BatchWriter writer = new BatchWriter(database, writes, claimer, metrics);
     Rejections rejections = new Rejections(database);
     HolderCallExecutor executor = new HolderCallExecutor(database, writer, rejections, contacts, fencingRequired);
     return new JobOperations(
-        new EnqueueJob(database, writer, writes, signals, dueJobs),
-        new ClaimJob(database, writer, claimer, dueJobs, waiters, contacts),
+        new EnqueueJob(database, writer, writes),
+        new ClaimJob(database, writer, claimer, waiters, contacts),
         new HeartbeatJob(executor),
         new CompleteJob(database, executor, rejections, new SigningKeys(database), metrics, compress),
-        new FailJob(executor, signals, dueJobs),
-        new ReleaseJob(executor, signals),
+        new FailJob(executor),
+        new ReleaseJob(executor),
         new CancelJob(database, writes),
-        new RetryJob(database, writes, signals),
+        new RetryJob(database, writes),
         new RerunJob(database, writes),
+        new SkipJob(database, writes),
         new ReadJobs(database),
         new SearchJobs(database));
   }

@@ -5,6 +5,7 @@ import static dev.agwp.server.problem.ErrorCode.NOT_FOUND;
 import dev.agwp.server.attestation.AttestationMapper;
 import dev.agwp.server.attestation.StoredAttestation;
 import dev.agwp.server.caller.Caller;
+import dev.agwp.server.job.sequence.SequenceMapper;
 import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
@@ -36,7 +37,8 @@ public final class ReadJobs {
         throw LostClaim.unknown(tx, jobId);
       }
       found.accept(job);
-      return job.toMessage().waitingFor(job.isQueued() ? ClaimMapper.of(tx).waitingFor(jobId) : null);
+      boolean halts = job.inSequence() && job.finishedAt() != null && !SequenceMapper.of(tx).haltingAmong(new Long[] {job.seq()}).isEmpty();
+      return job.toMessage().waitingFor(job.isQueued() ? ClaimMapper.of(tx).waitingFor(jobId) : null).haltsSequence(halts ? true : null);
     });
   }
 

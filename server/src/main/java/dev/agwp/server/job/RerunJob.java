@@ -6,10 +6,12 @@ import static dev.agwp.server.problem.ErrorCode.PERMISSION_DENIED;
 
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.job.graph.GraphRerun;
-import dev.agwp.server.job.sequence.Sequences;
+import dev.agwp.server.job.store.JobHeader;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.NewJob;
+import dev.agwp.server.job.store.StateMapper;
+import dev.agwp.server.job.write.EnqueueCall;
 import dev.agwp.server.job.write.JobEvents;
 import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.message.Job;
@@ -51,7 +53,7 @@ public final class RerunJob {
       throw new ApiException(FAILED_PRECONDITION, "job " + jobId + " is " + original.state() + "; only a finished job can be rerun");
     }
     NewJob job = NewJob.rerunOf(original, caller);
-    JobRow copy = Sequences.enqueue(tx, writes, job);
+    JobRow copy = writes.enqueue(tx, EnqueueCall.of(List.of(job))).get(job.jobId());
     if (copy == null) {
       throw new ApiException(ALREADY_EXISTS, "another job with the unique key of job " + jobId + " is still queued or claimed");
     }
@@ -60,17 +62,19 @@ public final class RerunJob {
     graph.copyDependencies(job.after());
     if (!"passed".equals(original.outcome())) {
       writes.replaced(tx, jobId, JobEvents.enqueued(job, copy));
-      List<GraphRerun.Requeued> requeued = graph.moveDependents(original.parentId());
-      if (!requeued.stream().allMatch(dependent -> caller.queues().allow(dependent.queue()))) {
-        throw new ApiException(PERMISSION_DENIED,
-            "rerunning job " + jobId + " would requeue dependents in other queues; this credential is for " + caller.queues());
-      }
-      writes.retried(tx, requeued.stream().map(GraphRerun.Requeued::jobId).toList());
-      writes.changed(tx, requeued.stream()
-          .map(dependent -> JobEvents.requeued(caller, dependent.jobId(), dependent.queue(), dependent.attempts(), dependent.updatedAt())).toList());
+      graph.moveDependents(original.parentId(), jobIds -> requeueDependents(tx, caller, jobId, jobIds));
     }
-    writes.dependenciesChanged(tx);
-    writes.mayBeClaimable(tx, List.of(copy.queue()));
+    writes.wakeups().dependenciesChanged(tx);
     return copy;
+  }
+
+  private void requeueDependents(Transaction tx, Caller caller, String originalId, String[] jobIds) {
+    List<JobHeader> requeued = StateMapper.of(tx).requeueBlocked(jobIds);
+    if (!requeued.stream().allMatch(dependent -> caller.queues().allow(dependent.queue()))) {
+      throw new ApiException(PERMISSION_DENIED,
+          "rerunning job " + originalId + " would requeue dependents in other queues; this credential is for " + caller.queues());
+    }
+    writes.checkRetry(tx, requeued);
+    writes.requeued(tx, caller, requeued, "cancelled");
   }
 }

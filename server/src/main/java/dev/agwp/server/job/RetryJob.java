@@ -4,14 +4,14 @@ import static dev.agwp.server.problem.ErrorCode.ALREADY_EXISTS;
 import static dev.agwp.server.problem.ErrorCode.FAILED_PRECONDITION;
 
 import dev.agwp.server.caller.Caller;
-import dev.agwp.server.job.graph.FollowUps;
+import dev.agwp.server.job.store.JobHeader;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
-import dev.agwp.server.job.write.JobEvents;
+import dev.agwp.server.job.store.StateMapper;
+import dev.agwp.server.job.write.FollowUps;
 import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.problem.ApiException;
-import dev.agwp.server.queue.QueueSignals;
 import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
@@ -25,12 +25,10 @@ public final class RetryJob {
 
   private final Database database;
   private final JobWrites writes;
-  private final QueueSignals signals;
 
-  public RetryJob(Database database, JobWrites writes, QueueSignals signals) {
+  public RetryJob(Database database, JobWrites writes) {
     this.database = database;
     this.writes = writes;
-    this.signals = signals;
   }
 
   Job run(RequestContext context, String jobId) {
@@ -44,24 +42,22 @@ public final class RetryJob {
     } catch (UniqueViolation keyTaken) {
       throw new ApiException(ALREADY_EXISTS, "another job with the unique key of job " + jobId + " is still queued or claimed");
     }
-    signals.mayBeClaimable(retried.queue());
     return retried.toMessage();
   }
 
   private JobRow retry(Transaction tx, Caller caller, String jobId) {
-    JobRow found;
-    // It may die or be cancelled after the UPDATE has passed it over as alive.
-    do {
-      JobRow job = JobMapper.of(tx).retry(jobId);
-      if (job != null) {
-        writes.retried(tx, jobId);
-        writes.changed(tx, List.of(JobEvents.retried(caller, job)));
-        writes.changed(tx, FollowUps.requeue(tx, writes, caller, job));
-        return job;
-      }
-      found = JobMapper.of(tx).find(jobId);
-    } while (found != null && RETRIABLE.contains(found.state()));
-    throw found == null ? LostClaim.unknown(tx, jobId) : notRetried(found);
+    JobRow job = JobMapper.of(tx).findAndLock(jobId);
+    if (job == null) {
+      throw LostClaim.unknown(tx, jobId);
+    }
+    if (!RETRIABLE.contains(job.state())) {
+      throw notRetried(job);
+    }
+    List<JobHeader> retried = StateMapper.of(tx).retry(new Long[] {job.seq()});
+    writes.checkRetry(tx, retried);
+    writes.requeued(tx, caller, retried, job.state());
+    FollowUps.requeue(tx, writes, caller, job.header());
+    return JobMapper.of(tx).find(jobId);
   }
 
   private static ApiException notRetried(JobRow job) {

@@ -81,7 +81,7 @@ public record QueueDemand(QueueLoad load, int demand, @Nullable Long readyAgeMs)
 
   Queue addTo(Queue queue) {
     return queue.depth(load.depth()).oldestClaimableAgeSeconds(load.oldestClaimableAgeSeconds()).demand(demand)
-        .oldestReadyAgeSeconds(oldestReadyAgeSeconds());
+        .oldestReadyAgeSeconds(oldestReadyAgeSeconds()).haltedSequences(load.haltedSequences() == 0 ? null : load.haltedSequences());
   }
 
   /** Returns {@link #readyAgeMs} in seconds. */

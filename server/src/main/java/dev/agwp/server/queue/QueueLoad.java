@@ -15,14 +15,15 @@ import java.util.Map;
  * @param failed the succeeded jobs with the outcome {@code failed}
  * @param ageMs how long the oldest claimable job has been claimable; null where nothing can be claimed
  */
-public record QueueLoad(String queue, long jobs, long succeeded, long dead, long cancelled, long failed, long claimed, Long ageMs) {
+public record QueueLoad(String queue, long jobs, long succeeded, long dead, long cancelled, long failed, long haltedSequences, long claimed,
+    Long ageMs) {
   private static final long MS_PER_SECOND = 1000;
   /** To look into so few takes no longer than to ask for the quicker way. */
   private static final int FEW_QUEUES = 20;
 
   /** @param row the columns of {@code loadsByWalk} in QueueMapper.xml, which are in the order of this record */
   public QueueLoad(Columns row) throws SQLException {
-    this(row.text(), row.count(), row.count(), row.count(), row.count(), row.count(), row.count(), row.int64());
+    this(row.text(), row.count(), row.count(), row.count(), row.count(), row.count(), row.count(), row.count(), row.int64());
   }
 
   /** One for each name. They must be in the database's order. */
@@ -42,13 +43,13 @@ public record QueueLoad(String queue, long jobs, long succeeded, long dead, long
   }
 
   private static QueueLoad empty(String queue) {
-    return new QueueLoad(queue, 0, 0, 0, 0, 0, 0, null);
+    return new QueueLoad(queue, 0, 0, 0, 0, 0, 0, 0, null);
   }
 
   private QueueLoad plus(QueueLoad other) {
     Long older = ageMs == null || other.ageMs != null && other.ageMs > ageMs ? other.ageMs : ageMs;
     return new QueueLoad(queue, jobs + other.jobs, succeeded + other.succeeded, dead + other.dead, cancelled + other.cancelled,
-        failed + other.failed, claimed + other.claimed, older);
+        failed + other.failed, haltedSequences + other.haltedSequences, claimed + other.claimed, older);
   }
 
   public long queued() {

@@ -58,8 +58,6 @@ public interface QueueMapper {
   /** The same sums as {@link #loadsByWalk}. */
   List<QueueLoad> loadsByLook(@Param("first") String firstName, @Param("last") String lastName);
 
-  int addEnded(@Param("changesMax") int changesMax);
-
   List<String> claimableAmong(@Param("names") String[] names);
 
   /** Counts up to {@code maxJobs} claimable jobs of each queue that is not limited. */

@@ -5,7 +5,9 @@ import dev.agwp.server.archive.ArchiveFile;
 import dev.agwp.server.archive.Removed;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
+import dev.agwp.server.job.store.JobHeader;
 import dev.agwp.server.job.store.SearchMapper;
+import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.RepeatedFailure;
@@ -234,8 +236,10 @@ public final class EndedJobs extends RepeatedWork {
 
   private static int remove(Transaction tx, Old old) {
     RetentionMapper mapper = RetentionMapper.of(tx);
-    List<String> jobIds = mapper.remove(old.shelf(), old.seqs());
+    List<JobHeader> jobs = mapper.remove(old.shelf(), old.seqs());
+    List<String> jobIds = jobs.stream().map(JobHeader::jobId).toList();
     if (!jobIds.isEmpty()) {
+      JobWrites.deleted(tx, jobs);
       if (old.shelf().leavesAttestations()) {
         mapper.leaveAttestations(old.shelf().queue(), jobIds.toArray(String[]::new));
       } else {

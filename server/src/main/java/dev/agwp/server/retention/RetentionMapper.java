@@ -1,5 +1,6 @@
 package dev.agwp.server.retention;
 
+import dev.agwp.server.job.store.JobHeader;
 import dev.agwp.server.storage.Transaction;
 import java.util.List;
 import org.apache.ibatis.annotations.Param;
@@ -38,7 +39,7 @@ public interface RetentionMapper {
   long overdueMs(@Param("shelf") Shelf shelf);
 
   /** The jobs that were removed: not one that was retried meanwhile, or that an integration needs. */
-  List<String> remove(@Param("shelf") Shelf shelf, @Param("ids") Long[] seqs);
+  List<JobHeader> remove(@Param("shelf") Shelf shelf, @Param("ids") Long[] seqs);
 
   List<AttestationRow> attestations(@Param("jobIds") List<String> jobIds);
 

@@ -14,7 +14,6 @@ import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.waiting.DatabaseWork;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -79,12 +78,9 @@ public final class ScheduledRuns extends DatabaseWork {
 
   /** Whether there may be more. One at which it fails, as for a row that somebody holds, is left out, or it would hold up all others. */
   private boolean runSome() {
-    List<NewJob> jobs = new ArrayList<>();
     running = null;
     try {
-      boolean mayBeMore = database.inSharedTransaction(Deadline.NONE, tx -> run(tx, jobs));
-      jobs.forEach(enqueue::announce);
-      return mayBeMore;
+      return database.inSharedTransaction(Deadline.NONE, this::run);
     } catch (ApiException | PersistenceException failed) {
       if (running == null) {
         throw failed;
@@ -100,8 +96,7 @@ public final class ScheduledRuns extends DatabaseWork {
   }
 
   /** One run of each of the first that are due; false when none was. */
-  private boolean run(Transaction tx, List<NewJob> enqueued) {
-    enqueued.clear();
+  private boolean run(Transaction tx) {
     List<String> due = due(ScheduleMapper.of(tx));
     if (due.isEmpty()) {
       return false;
@@ -112,7 +107,7 @@ public final class ScheduledRuns extends DatabaseWork {
       running = due.get(i);
       ScheduleRow schedule = ScheduleMapper.of(tx).find(running);
       chars += schedule.job().length();
-      nextJob(schedule).ifPresent(job -> ScheduleMapper.of(tx).moveOn(run(tx, schedule, job, now, enqueued)));
+      nextJob(schedule).ifPresent(job -> ScheduleMapper.of(tx).moveOn(run(tx, schedule, job, now)));
     }
     running = null;
     return true;
@@ -143,7 +138,7 @@ public final class ScheduledRuns extends DatabaseWork {
     return job;
   }
 
-  private ScheduleRow run(Transaction tx, ScheduleRow schedule, EnqueueJobRequest job, long now, List<NewJob> enqueued) {
+  private ScheduleRow run(Transaction tx, ScheduleRow schedule, EnqueueJobRequest job, long now) {
     RunTimes times = RunTimes.of(schedule.cron(), schedule.timeZone());
     long at = schedule.nextAt();
     if (now - at > MISSED_AFTER_MS) {
@@ -155,25 +150,24 @@ public final class ScheduledRuns extends DatabaseWork {
         case "skip" :
           return schedule.goingOnAt(times.after(now - MISSED_AFTER_MS));
         case "one" :
-          return enqueue(tx, schedule, job, enqueued).goingOnAt(times.after(now));
+          return enqueue(tx, schedule, job).goingOnAt(times.after(now));
         default :
           if (now - at > MADE_UP_FOR_MS) {
             Long next = times.after(now - MADE_UP_FOR_MS);
-            return (next != null && next <= now ? schedule : enqueue(tx, schedule, job, enqueued)).goingOnAt(next);
+            return (next != null && next <= now ? schedule : enqueue(tx, schedule, job)).goingOnAt(next);
           }
       }
     }
-    return enqueue(tx, schedule, job, enqueued).goingOnAt(times.afterRun(at));
+    return enqueue(tx, schedule, job).goingOnAt(times.afterRun(at));
   }
 
-  private ScheduleRow enqueue(Transaction tx, ScheduleRow schedule, EnqueueJobRequest request, List<NewJob> enqueued) {
+  private ScheduleRow enqueue(Transaction tx, ScheduleRow schedule, EnqueueJobRequest request) {
     String traceparent = traces.begin(schedule.name(), tx.participant(AfterCommit.class)::tell);
     Caller caller = new Caller(schedule.principal(), Set.of(), NamePatterns.ALL, null, traceparent);
-    NewJob job = enqueue.newJob(caller, request, "job.");
+    NewJob job = enqueue.newRun(caller, request);
     if (!enqueue.store(tx, job)) {
       return schedule;
     }
-    enqueued.add(job);
     return schedule.ran(schedule.nextAt(), job.jobId());
   }
 }

@@ -180,19 +180,17 @@ final class Schedules {
   Enqueued run(RequestContext context, String name) {
     Caller caller = context.caller();
     database.checkRoom(context.deadline());
-    Enqueued result = database.inTransaction(context.deadline(), tx -> {
+    return database.inTransaction(context.deadline(), tx -> {
       ScheduleRow schedule = known(caller, name, ScheduleMapper.of(tx).lock(name));
       context.memory().requireRecord(schedule.job().getBytes(StandardCharsets.UTF_8).length);
       EnqueueJobRequest template = ScheduleRow.read(schedule.job(), EnqueueJobRequest.class)
           .orElseThrow(() -> new ApiException(FAILED_PRECONDITION, "the job of schedule " + name + " cannot be read; set its job again"));
-      Enqueued enqueued = enqueue.storeOrGet(tx, context.memory(), enqueue.newJob(caller, template, "job."));
+      Enqueued enqueued = enqueue.storeOrGet(tx, context.memory(), enqueue.newRun(caller, template));
       if (enqueued.stored()) {
         ScheduleMapper.of(tx).moveOn(schedule.ran(Timestamps.toMillis(enqueued.job().getRunAt()), enqueued.job().getJobId()));
       }
       return enqueued;
     });
-    enqueue.announce(result);
-    return result;
   }
 
   Schedule remove(RequestContext context, String name) {

@@ -1,5 +1,7 @@
 package dev.agwp.server.storage;
 
+import static java.util.Comparator.comparingInt;
+
 import dev.agwp.server.storage.postgresql.LockWaits;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,6 +31,11 @@ public final class Transaction {
   /** The statements of a mapper that the wiring has handed in. */
   public <M> M mapper(Class<M> type) {
     return session.getMapper(type);
+  }
+
+  /** As {@link Database#hasReplicas}. */
+  public boolean hasReplicas() {
+    return DatabaseKind.POSTGRESQL.databaseId().equals(session.getConfiguration().getDatabaseId());
   }
 
   /** The one of this transaction, from now on with a part in its end. */
@@ -68,7 +75,7 @@ public final class Transaction {
 
   void beforeCommit() {
     wait.end();
-    participants.values().forEach(each -> each.beforeCommit(this));
+    participants.values().stream().sorted(comparingInt(Participant::order)).toList().forEach(each -> each.beforeCommit(this));
   }
 
   void afterCommit() {

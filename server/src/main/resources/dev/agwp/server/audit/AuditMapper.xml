@@ -4,10 +4,14 @@
 <mapper namespace="dev.agwp.server.audit.AuditMapper">
 
   <!-- The last statement of a transaction that changed something: one row (ADR-0028). Nobody waits for anybody here: no shared row, no order. -->
-  <insert id="append">
+  <sql id="append_and_commit">
     insert into audit_segment (created_at, preimages)
     values (<include refid="dialect.now_ms"/>, <include refid="dialect.list"/>)
     <include refid="dialect.and_commit"/>
+  </sql>
+
+  <insert id="append">
+    <include refid="append_and_commit"/>
   </insert>
 
   <select id="now" resultType="long">

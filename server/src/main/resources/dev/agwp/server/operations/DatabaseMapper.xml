@@ -6,10 +6,10 @@
   <sql id="is_ours">
     relname in (
       'enqueue_request', 'job_deadline', 'job_sequence', 'sequence_member', 'job_step', 'job_child', 'orphaned_child', 'fair_cursor', 'key_claims',
-      'gate', 'job_artifact', 'job_artifact_chunk', 'job_attempt_error', 'job_log_chunk', 'queue_history', 'reusable_result', 'job_rerun',
+      'gate', 'job_artifact', 'job_artifact_chunk', 'job_attempt_error', 'job_log_chunk', 'queue_history', 'reusable_result', 'job_definition',
       'access_token', 'attestation', 'attestation_fault', 'attestation_key', 'audit_cut', 'audit_event', 'audit_head',
       'audit_segment', 'had_archive', 'integration', 'integration_path', 'job', 'job_change',
-      'job_count', 'job_count_now', 'job_dependency', 'job_ended', 'job_ended_change', 'job_ended_now', 'job_label', 'late_job', 'late_job_watch',
+      'job_count', 'job_count_change', 'job_dependency', 'job_label', 'late_job', 'late_job_watch',
       'lease', 'lease_path', 'lease_repo', 'lease_ticket', 'lease_ticket_path', 'queue', 'queue_claims', 'removed_up_to', 'retention_turn',
       'kept_key', 'restore_guard', 'schedule', 'schema_history', 'unfenced_call', 'webhook', 'worker',
       'worker_toolchain')

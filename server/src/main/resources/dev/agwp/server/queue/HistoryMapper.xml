@@ -2,11 +2,11 @@
 <!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
 <mapper namespace="dev.agwp.server.queue.HistoryMapper">
 
-  <!-- Triggers count the unfinished jobs, so only claimed jobs are read. -->
+  <!-- The unfinished jobs are counted already, so only claimed jobs are read. -->
   <select id="backlogs" resultType="dev.agwp.server.queue.HistoryMapper$Backlog">
     select queue, unfinished - (select count(*) from job where job.queue = largest.queue and state = 'claimed') as jobs
       from (select queue, cast(sum(jobs - succeeded - dead - cancelled) as bigint) as unfinished
-              from job_count_now
+              from <include refid="dev.agwp.server.queue.CountMapper.counts"/>
              group by queue
             having sum(jobs - succeeded - dead - cancelled) &gt; 0
              order by unfinished desc

@@ -125,26 +125,31 @@
   </select>
 
   <!--
-    What is in the queues from the first to the last name, as of one moment, in several rows a queue that are to be added. Triggers count all jobs
+    What is in the queues from the first to the last name, as of one moment, in several rows a queue that are to be added. job_count has all jobs
     and those that have ended. How many of the others are claimed, and since when one could be, is found in one of two ways (ADR-0034).
     A range, since what is not added up yet has no index: each of its rows would be held against each name.
   -->
   <sql id="counted">
-    select queue, jobs, succeeded, dead, cancelled, 0 as failed from job_count_now where queue between #{first} and #{last}
+    select queue, jobs, succeeded, dead, cancelled, failed, 0 as halted
+      from <include refid="dev.agwp.server.queue.CountMapper.counts"/>
+     where queue between #{first} and #{last}
      union all
-    select queue, 0, 0, 0, 0, jobs from job_ended_now where queue between #{first} and #{last} and state = 'failed'
+    select queue, 0, 0, 0, 0, 0, count(distinct sequence_key)
+      from sequence_member
+     where status = 'halted' and queue between #{first} and #{last}
+     group by queue
   </sql>
 
   <sql id="now">(select now_ms from clock)</sql>
 
   <sql id="claimable_since">
-    case when state = 'queued' and run_at &lt;= <include refid="now"/> and blocked is null then run_at
+    case when state = 'queued' and run_at &lt;= <include refid="now"/> and blocked_by is null then run_at
          when state = 'claimed' and lease_expires_at &lt;= <include refid="now"/> and attempts_used &lt; max_attempts then lease_expires_at end
   </sql>
 
   <!-- Of rows with a queue, a state and since when they can be claimed. -->
   <sql id="load_of_jobs">
-    select queue, null, null, null, null, null, count(*) filter (where state = 'claimed'), <include refid="now"/> - min(since)
+    select queue, null, null, null, null, null, null, count(*) filter (where state = 'claimed'), <include refid="now"/> - min(since)
   </sql>
 
   <!-- Whether the first way is the quicker: a look into one queue costs about as much as twenty jobs of a walk. -->
@@ -158,9 +163,9 @@
   <select id="loadsByWalk" resultType="dev.agwp.server.queue.QueueLoad">
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
     due as materialized (
-      select queue, state, <include refid="claimable_since"/> as since from job where due_at is not null and not claimable order by due_at
+      select queue, state, <include refid="claimable_since"/> as since from job where recheck_at is not null and not claimable order by recheck_at
     )
-    select queue, jobs, succeeded, dead, cancelled, failed, cast(null as bigint) as claimed, cast(null as bigint) as age_ms
+    select queue, jobs, succeeded, dead, cancelled, failed, halted, cast(null as bigint) as claimed, cast(null as bigint) as age_ms
       from (<include refid="counted"/>) as counted
      union all
     <include refid="load_of_jobs"/>
@@ -190,7 +195,7 @@
   <select id="loadsByLook" resultType="dev.agwp.server.queue.QueueLoad">
     with recursive clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
     counted as materialized (<include refid="counted"/>),
-    alive as materialized (select distinct queue from counted where jobs &lt;&gt; succeeded + dead + cancelled),
+    alive as materialized (select queue from counted group by queue having sum(jobs - succeeded - dead - cancelled) &lt;&gt; 0),
     tier (queue, priority, place) as (
       select queue, (select priority from job where job.queue = alive.queue and claimable order by priority desc limit 1), 1 from alive
        union all
@@ -201,9 +206,9 @@
        where priority is not null and place &lt; 100
     ),
     due as materialized (
-      select queue, state, <include refid="claimable_since"/> as since from job where due_at &lt;= <include refid="now"/> order by due_at
+      select queue, state, <include refid="claimable_since"/> as since from job where recheck_at &lt;= <include refid="now"/> order by recheck_at
     )
-    select queue, jobs, succeeded, dead, cancelled, failed, cast(null as bigint) as claimed, cast(null as bigint) as age_ms from counted
+    select queue, jobs, succeeded, dead, cancelled, failed, halted, cast(null as bigint) as claimed, cast(null as bigint) as age_ms from counted
      union all
     <include refid="load_of_jobs"/>
       from (
@@ -221,20 +226,6 @@
          where priority is not null
       ) as told
      group by queue
-  </select>
-
-  <!-- Adds up what has ended since; how many changes that were. Others may be at it: each takes what is free, and adds in one order. -->
-  <select id="addEnded" resultType="int" databaseId="postgresql" affectData="true" flushCache="true">
-    with taken as (
-      delete from job_ended_change
-       where ctid = any (array(select ctid from job_ended_change limit #{changesMax} for update skip locked))
-      returning queue, state, jobs
-    ), added as (
-      insert into job_ended (queue, state, jobs)
-      select queue, state, sum(jobs) from taken group by queue, state order by queue, state
-          on conflict (queue, state) do update set jobs = job_ended.jobs + excluded.jobs
-    )
-    select count(*) from taken
   </select>
 
   <!-- Which of these queues a claim could take something from, as far as claimable knows. For "exists" PostgreSQL may read all that wait. -->

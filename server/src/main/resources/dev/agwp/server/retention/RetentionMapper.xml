@@ -41,7 +41,10 @@
                                 when 'cancelled' then coalesce(retain_cancelled, #{cancelled,jdbcType=BIGINT}) end
                 from queue
                where name = ended.queue) as kept_seconds
-        from (select queue, state from job_ended_now group by queue, state having sum(jobs) &gt; 0) as ended
+        from (select queue, column1 as state
+                from <include refid="dev.agwp.server.queue.CountMapper.counts"/> cross join (values ('succeeded'), ('dead'), ('cancelled')) as states
+               group by queue, column1
+              having sum(case column1 when 'succeeded' then succeeded when 'dead' then dead else cancelled end) &gt; 0) as ended
     )
     select queue, state, kept_seconds, (select <include refid="dialect.now_ms"/>) - kept_seconds * 1000 as ended_until,
            coalesce((select retain_attestations from queue where name = kept.queue), #{attestations,jdbcType=BIGINT}) is not null
@@ -53,26 +56,30 @@
 
   <!--
     An integration needs its job, a parent that can still run or be retried needs the results of its children, and an unfinished job needs the
-    results and artifacts of its dependencies. A sequence with unfinished jobs needs its last job, whose deletion also deletes the version.
+    results and artifacts of its dependencies. A sequence needs its halting jobs, and until it is empty also its last job, whose
+    deletion deletes the version.
   -->
   <sql id="is_unneeded">
     not exists (select 1 from integration where integration.job_id = job.job_id)
     and (select 1
            from job as parent
-          where parent.job_id = <include refid="dev.agwp.server.job.store.JobMapper.parent_id"/> and parent.state &lt;&gt; 'succeeded') is null
+          where parent.seq = (select seq from job_definition where job_id = <include refid="dev.agwp.server.job.store.JobMapper.parent_id"/>)
+            and parent.state &lt;&gt; 'succeeded') is null
     and (select 1
            from job_dependency as edge
           where edge.after_id = job.job_id
-            and (select finished_at is null and <include refid="dev.agwp.server.job.graph.DependencyMapper.has_dependencies"/>
-                   from job as dependent
-                  where dependent.job_id = edge.job_id)
+            and (select finished_at is null from job as dependent where seq = (select seq from job_definition where job_id = edge.job_id))
           limit 1) is null
-    and (select (select 1
-                   from sequence_member as unfinished
-                  where unfinished.queue = job_sequence.queue and unfinished.sequence_key = job_sequence.sequence_key
-                  limit 1)
-           from job_sequence
-          where job_sequence.queue = job.queue and job_sequence.sequence_key = job.options->'sequence'->>'key' and last_seq = job.seq) is null
+    and (not in_sequence
+         or not <include refid="dev.agwp.server.job.sequence.SequenceMapper.is_halting"/>
+            and (select (select 1
+                           from sequence_member as member
+                          where member.queue = job_sequence.queue and member.sequence_key = job_sequence.sequence_key and status &lt;&gt; 'finished'
+                          limit 1)
+                   from job_sequence
+                  where job_sequence.queue = job.queue
+                    and job_sequence.sequence_key = <include refid="dev.agwp.server.job.store.JobMapper.options"/>->'sequence'->>'key'
+                    and last_seq = job.seq) is null)
   </sql>
 
   <!--
@@ -125,13 +132,13 @@
   </select>
 
   <!-- The state of an integration is that of its job, which therefore stays. So does one that has ended anew since it was found, or is held. -->
-  <select id="remove" resultType="string" affectData="true" flushCache="true">
+  <select id="remove" resultType="dev.agwp.server.job.store.JobHeader" affectData="true" flushCache="true">
     delete from job
      where seq in (select seq from job where seq <include refid="dialect.is_among_ids"/> <include refid="dialect.skip_locked"/>)
        and state = #{shelf.state}
        and finished_at &lt;= #{shelf.endedUntil}
        and <include refid="is_unneeded"/>
-    returning job_id
+    returning <include refid="dev.agwp.server.job.store.JobMapper.header"/>
   </select>
 
   <!-- Read as bytes, as AttestationMapper does. -->
@@ -170,10 +177,14 @@
       ) as kept
   </select>
 
+  <sql id="queue_of_attested_job">
+    (select job.queue from job where seq = (select seq from job_definition where job_definition.job_id = attestation.job_id))
+  </sql>
+
   <!-- By the ids of their jobs, which are in the order of time: no other index has to be kept for it. -->
   <select id="attested" resultType="dev.agwp.server.retention.OldAttestations$Attested">
     with looked_at as materialized (
-      select job_id, stored_at, coalesce(queue, (select job.queue from job where job.job_id = attestation.job_id)) as of_queue,
+      select job_id, stored_at, coalesce(queue, <include refid="queue_of_attested_job"/>) as of_queue,
              octet_length(body) as bytes
         from attestation
        where job_id &gt; #{afterId}
@@ -196,7 +207,7 @@
        and stored_at &lt;= <include refid="dialect.now_ms"/> - 1000 * coalesce(
              (select retain_attestations
                 from queue
-               where name = coalesce(attestation.queue, (select job.queue from job where job.job_id = attestation.job_id))),
+               where name = coalesce(attestation.queue, <include refid="queue_of_attested_job"/>)),
              #{attestations,jdbcType=BIGINT})
        and stored_at &lt;= #{storedUntil}
   </delete>
@@ -283,7 +294,7 @@
            (integration.job_id is null or job.job_id is null or job.state in ('succeeded', 'dead', 'cancelled'))
              and coalesce(job.finished_at, integration.created_at) &lt;= #{endedUntil} as is_old,
            <include refid="bytes_of_paths"/>
-      from integration left join job on job.job_id = integration.job_id
+      from integration left join job on job.seq = (select seq from job_definition where job_definition.job_id = integration.job_id)
      where repo = #{repo}
        and sequence &gt; #{afterSequence}
      order by sequence

@@ -28,7 +28,7 @@ final class AttemptsNeverFallTest {
         random -> api.call("release", jobId, "w" + random.nextInt(2)),
         random -> api.cancel(jobId),
         random -> api.retry(jobId),
-        random -> database.change("update job set lease_expires_at = 1, due_at = 1 where state = 'claimed'"),
+        random -> database.change("update job set lease_expires_at = 1, recheck_at = 1 where state = 'claimed'"),
         random -> api.post("/v1/jobs", "{\"queue\": \"other\", \"unique_key\": \"k\"}"));
 
     Random random = new Random(7);

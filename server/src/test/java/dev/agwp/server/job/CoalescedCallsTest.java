@@ -157,7 +157,7 @@ final class CoalescedCallsTest {
 
       assertThat(first.join().status()).isEqualTo(201);
       calls.forEach(call -> assertThat(call.join().status()).as(call.join().text()).isEqualTo(503));
-      database.change("delete from job where queue = 'first'");
+      database.deleteJobs("queue = 'first'");
       database.change("delete from queue where name = 'first'");
       assertThat(database.everything()).isEqualTo(before);
       assertThat(ClaimTest.ids(api.claim("w3"))).containsExactly(queued);

@@ -77,7 +77,7 @@ final class IdempotentEnqueueTest {
     Api api = database.serve();
     String jobId = api.post("/v1/jobs", JOB).ok().get("job_id").asText();
     api.cancel(jobId).ok();
-    database.change("delete from job");
+    database.deleteJobs("true");
 
     Api.Answer resent = api.post("/v1/jobs", JOB);
 

@@ -82,7 +82,7 @@ final class IdentifierFiltersTest {
     database.change(Migrations.text((database.isPostgresql() ? "postgresql" : "sqlite") + "/0049_reruns_fill.sql"));
 
     assertThat(listed(api, "is_rerun=true")).containsExactly(copy);
-    database.change("delete from job where job_id = '" + copy + "'");
+    database.deleteJobs("job_id = '" + copy + "'");
     assertThat(database.rows("select * from job_rerun")).isEmpty();
   }
 

@@ -8,7 +8,6 @@ import dev.agwp.server.job.claim.ClaimWaiters;
 import dev.agwp.server.job.claim.JobClaimer;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.write.Bookmarks;
-import dev.agwp.server.job.write.DueJobs;
 import dev.agwp.server.job.write.JobMeters;
 import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.lease.integration.ValidatedChanges;
@@ -90,7 +89,7 @@ final class LargeAnswersTest {
     LimitedQueues limited = new LimitedQueues(database, signals);
     Bookmarks bookmarks = new Bookmarks(database);
     JobWrites writes = new JobWrites(new ValidatedChanges(), limited, bookmarks, signals, new JobMeters(metrics, new QueueActivity()), jobId -> {});
-    return JobOperations.on(database, writes, new JobClaimer(writes, limited, bookmarks), signals,
-        new DueJobs(database, writes, signals, metrics.counter("expired")), waiters, metrics, new WorkerContacts(System::nanoTime), false, false);
+    return JobOperations.on(database, writes, new JobClaimer(writes, limited, bookmarks), 
+        waiters, metrics, new WorkerContacts(System::nanoTime), false, false);
   }
 }

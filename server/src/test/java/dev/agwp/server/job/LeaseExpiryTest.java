@@ -175,7 +175,7 @@ final class LeaseExpiryTest {
           + "if (select count(*) from changed where state = 'dead') > 2 then perform pg_sleep(2); raise query_canceled; end if; return null; end $$");
       database.change("create trigger too_slow after update on job referencing new table as changed execute function too_slow()");
 
-      database.change("update job set max_attempts = 1, due_at = created_at, lease_expires_at = created_at");
+      database.change("update job set max_attempts = 1, recheck_at = created_at, lease_expires_at = created_at");
 
       await().atMost(Duration.ofMinutes(1)).until(() -> {
         if (othersClaim) {
@@ -195,7 +195,7 @@ final class LeaseExpiryTest {
           + "where state = 'dead' and xmin = pg_current_xact_id()::xid) > 2 then raise query_canceled; end if; return null; end $$");
       database.change("create constraint trigger too_many after update on job initially deferred for each row execute function too_many()");
 
-      database.change("update job set max_attempts = 1, due_at = created_at, lease_expires_at = created_at");
+      database.change("update job set max_attempts = 1, recheck_at = created_at, lease_expires_at = created_at");
 
       await().until(() -> database.number("select count(*) from job where state = 'dead'") == 5);
     }
@@ -215,7 +215,7 @@ final class LeaseExpiryTest {
 
       for (int jobs : List.of(6, 10)) {
         IntStream.range(0, jobs).forEach(each -> api.aClaimedJob("w" + each));
-        database.change("update job set max_attempts = 1, due_at = created_at, lease_expires_at = created_at where state = 'claimed'");
+        database.change("update job set max_attempts = 1, recheck_at = created_at, lease_expires_at = created_at where state = 'claimed'");
         await().until(() -> database.number("select count(*) from job where state = 'claimed'") == 0);
       }
 

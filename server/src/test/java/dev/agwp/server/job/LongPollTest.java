@@ -301,7 +301,7 @@ final class LongPollTest {
     CompletableFuture<Api.Answer> claim = api.postLater("/v1/jobs/claim", WAIT.formatted("w", 10));
     await().until(() -> transactions(api) == 2);
 
-    database.change("update job set claimable = true, run_at = 1, due_at = null");
+    database.change("update job set claimable = true, run_at = 1, recheck_at = null");
 
     assertThat(ClaimTest.ids(claim.join().ok().get("jobs"))).containsExactly(jobId);
   }

@@ -105,7 +105,7 @@ final class QueueRetriesTest {
     String jobId = api.aClaimedJob("w");
     String behind = api.aQueuedJob();
 
-    database.change("update job set lease_expires_at = updated_at, due_at = 1 where state = 'claimed'");
+    database.change("update job set lease_expires_at = updated_at, recheck_at = 1 where state = 'claimed'");
 
     assertThat(api.claim("other", Api.SOON).findValuesAsText("job_id")).as("in its place").containsExactly(behind);
     api.call("complete", behind, "other").ok();
@@ -123,7 +123,7 @@ final class QueueRetriesTest {
     api.patch("/v1/queues/q", "{\"retry_delay_seconds\": 3600}").ok();
     String jobId = api.aClaimedJob("w", "\"max_attempts\": 1");
 
-    database.change("update job set lease_expires_at = updated_at, due_at = 1");
+    database.change("update job set lease_expires_at = updated_at, recheck_at = 1");
 
     await().until(() -> api.job(jobId).get("state").asText().equals("dead"));
   }

@@ -185,7 +185,7 @@ final class RerunTest {
     assertThat(states(api, deploy)).containsExactly("cancelled");
 
     // Retention deletes the dependency, but its result is kept.
-    database.change("delete from job where job_id <> '" + deployCopy + "'");
+    database.deleteJobs("job_id <> '" + deployCopy + "'");
     run(api, rerun(api, deployCopy), "passed");
   }
 

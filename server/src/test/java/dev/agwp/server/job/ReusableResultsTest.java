@@ -157,7 +157,7 @@ final class ReusableResultsTest {
 
     database.change("delete from attestation");
     assertThat(checks.find("a", "")).isEmpty();
-    database.change("delete from job");
+    database.deleteJobs("true");
     assertThat(database.rows("select * from reusable_result")).isEmpty();
   }
 

@@ -59,7 +59,7 @@ final class SearchJobsTest {
     Api api = database.serve();
     api.aQueuedJob("\"labels\": [\"nightly\", \"commit=1f\"]");
 
-    database.change("delete from job");
+    database.deleteJobs("true");
 
     assertThat(database.number("select count(*) from job_label")).isZero();
   }

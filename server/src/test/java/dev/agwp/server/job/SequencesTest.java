@@ -24,7 +24,7 @@ final class SequencesTest {
   @EveryDatabase
   void job_waits_for_the_retries_of_its_predecessor_but_not_for_other_keys(TestDatabase database) {
     Api api = database.serve();
-    String first = api.aQueuedJob(KEY, "\"max_attempts\": 2");
+    String first = api.aQueuedJob(KEY, "\"max_attempts\": 2", "\"halt_on_failure\": false");
     String second = api.aQueuedJob(KEY, "\"priority\": 9");
     String other = api.aQueuedJob("\"sequence_key\": \"other\"");
 
@@ -190,9 +190,9 @@ final class SequencesTest {
     api.aQueuedJob(KEY, CANCEL);
     api.cancel(api.aQueuedJob(KEY, CANCEL)).ok();
 
-    database.change("delete from job where error_reason = 'superseded'");
+    database.deleteJobs("error_reason = 'superseded'");
     assertThat(database.number("select count(*) from job_sequence")).isOne();
-    database.change("delete from job");
+    database.deleteJobs("true");
 
     assertThat(database.number("select (select count(*) from job_sequence) + (select count(*) from sequence_member)")).isZero();
   }

@@ -82,7 +82,7 @@ final class TimeoutTest {
 
   /** Also leaves the lease in the future, as a heartbeat through a server before 1.9.0 does. */
   private static void exceedDeadline(TestDatabase database, String jobId) {
-    database.change("update job set claimed_at = claimed_at - 3600000, due_at = 1 where job_id = '" + jobId + "'");
+    database.change("update job set claimed_at = claimed_at - 3600000, recheck_at = 1 where job_id = '" + jobId + "'");
   }
 
   private static JsonNode awaitEnd(Api api, String jobId) {

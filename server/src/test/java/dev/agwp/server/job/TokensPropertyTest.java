@@ -89,7 +89,7 @@ class TokensPropertyTest {
       case CANCEL -> api.cancel(jobId);
       case RETRY -> api.retry(jobId);
       case LEASE_RUNS_OUT -> database.change(
-          "update job set lease_expires_at = 1, due_at = 1 where state = 'claimed' and job_id = '" + jobId + "'");
+          "update job set lease_expires_at = 1, recheck_at = 1 where state = 'claimed' and job_id = '" + jobId + "'");
       case PAUSE -> api.patch("/v1/queues/" + queue, "{\"paused\": true}").ok();
       case GO_ON -> api.patch("/v1/queues/" + queue, "{\"paused\": false}").ok();
     }

@@ -40,12 +40,12 @@ final class OutcomeCountsTest {
     String moved = api.aClaimedJob("w");
     String requeued = api.aClaimedJob("w");
 
-    database.change("update job set state = 'succeeded', outcome = 'failed', finished_at = 1, due_at = null where queue = 'q'");
+    database.change("update job set state = 'succeeded', outcome = 'failed', finished_at = 1, recheck_at = null where queue = 'q'");
     assertThat(outcomes(api, "q")).isEqualTo("0 passed, 3 failed");
     database.change("insert into job (job_id, queue, state, outcome, claimable, priority, run_at, max_attempts, created_at, updated_at, payload) "
         + "values ('inserted', 'q', 'succeeded', 'failed', false, 0, 1, 1, 1, 1, '{}')");
     assertThat(outcomes(api, "q")).isEqualTo("0 passed, 4 failed");
-    database.change("delete from job where job_id = '" + deleted + "'");
+    database.deleteJobs("job_id = '" + deleted + "'");
     database.change("update job set queue = 'other' where job_id = '" + moved + "'");
     database.change("update job set state = 'queued', outcome = null, finished_at = null where job_id = '" + requeued + "'");
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class QueueLoadTest {
   private static final long HOUR_MS = Duration.ofHours(1).toMillis();
   private static final List<String> QUEUES = IntStream.range(10, 70).mapToObj(i -> "q" + i).toList();
-  private static final String COLUMNS = "state, claimable, due_at, run_at, lease_expires_at, attempts_used, blocked";
+  private static final String COLUMNS = "state, claimable, recheck_at, run_at, lease_expires_at, attempts_used, blocked";
   /** Their {@link #COLUMNS}, as the statements of the job mappers leave them. */
   private static final List<String> KINDS_OF_JOBS = List.of(
       "'queued', true, null, PAST, null, 0, null",
@@ -105,7 +105,7 @@ final class QueueLoadTest {
     if (database.isPostgresql()) {
       try (Database opened = AgwpDatabase.open(database.url())) {
         // Some are left, as on a server at work.
-        opened.inTransaction(tx -> QueueMapper.of(tx).addEnded(jobs.size() / 2));
+        opened.inTransaction(tx -> CountMapper.of(tx).sumChanges(jobs.size() / 2));
       }
     }
   }

@@ -40,7 +40,7 @@ final class QueueTest {
     String jobId = api.aQueuedJob("\"run_at\": \"2100-01-01T00:00:00Z\"");
     assertThat(api.get("/v1/queues/q").ok().has("oldest_claimable_age_seconds")).isFalse();
 
-    database.change("update job set run_at = run_at - 4102444800000 + 1000, due_at = 1 where job_id = '" + jobId + "'");
+    database.change("update job set run_at = run_at - 4102444800000 + 1000, recheck_at = 1 where job_id = '" + jobId + "'");
 
     // Since one second after the beginning of 1970.
     assertThat(api.get("/v1/queues/q").ok().get("oldest_claimable_age_seconds").asLong())

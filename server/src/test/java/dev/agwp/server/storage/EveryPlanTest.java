@@ -53,7 +53,7 @@ final class EveryPlanTest {
   private static final List<String> BY_DAY = List.of(
       "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload, unique_key) "
           + "select 'j' || n, 'q', 'queued', true, 0, n, 5, n, n, '{}', 'k' || n from numbers",
-      "update job set state = 'claimed', claimable = false, due_at = seq, lease_expires_at = seq, attempts = 1, attempts_used = 1, "
+      "update job set state = 'claimed', claimable = false, recheck_at = seq, lease_expires_at = seq, attempts = 1, attempts_used = 1, "
           + "claimed_by = 'local|' || md5(cast(seq % 16 as text)), claim_request_id = gen_random_uuid(), claim_position = 1",
       "insert into job_label (label, seq) select 'l' || n % 100, n from numbers",
       "insert into job_dependency (job_id, after_id, unsettled) select 'j' || n, 'j' || n + 1, true from numbers",
@@ -74,7 +74,7 @@ final class EveryPlanTest {
           + "select 'r', n, 'i' || n, 'd', '[]', '[]', 'local|w', 'q' || n, 'j' || n, n from numbers",
       "insert into integration_path (repo, path, sequence, fencing_token) select 'r', md5(cast(n as text)) || '/f', n, n from numbers");
   private static final List<String> BY_NIGHT = List.of(
-      "update job set state = 'succeeded', outcome = 'passed', due_at = null, lease_expires_at = null, finished_at = seq",
+      "update job set state = 'succeeded', outcome = 'passed', recheck_at = null, lease_expires_at = null, finished_at = seq",
       "update job_dependency set unsettled = false, ended_as = 'passed'", "update lease set state = 'released', ended_at = 1",
       "update lease_path set held = false", "vacuum analyze");
 

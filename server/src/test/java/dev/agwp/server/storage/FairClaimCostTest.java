@@ -89,7 +89,7 @@ final class FairClaimCostTest {
       List<String> jobIds = new ArrayList<>();
       for (int maxJobs : List.of(1, 1, 20, 20, 1)) {
         Claiming request = Claiming.of(new Holder("local", "w"), List.of("q"), null, maxJobs, null, "call", TestRequests.memory());
-        claimer.claim(tx, List.of(request)).jobs().get(0).stream().map(JobRow::jobId).forEach(jobIds::add);
+        claimer.claim(tx, List.of(request)).get(0).stream().map(JobRow::jobId).forEach(jobIds::add);
       }
       return new Claims(jobIds, database.isPostgresql() ? rowsRead(connection) : steps.get());
     } catch (SQLException failed) {

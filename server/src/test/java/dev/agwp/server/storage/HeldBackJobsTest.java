@@ -117,7 +117,7 @@ final class HeldBackJobsTest {
   void on_sqlite_large_jobs_whose_time_comes_together_are_written_8_mib_at_a_time() {
     try (TestDatabase database = TestDatabase.sqlite(); Database opened = AgwpDatabase.open(database.url())) {
       fill(database, "0", "null");
-      database.change("update job set claimable = false, due_at = 1, payload = json_object('a', hex(zeroblob(128 * 1024 - 4))) where seq <= 40");
+      database.change("update job set claimable = false, recheck_at = 1, payload = json_object('a', hex(zeroblob(128 * 1024 - 4))) where seq <= 40");
 
       assertThat(IntStream.range(0, 3).map(each -> opened.inTransaction(tx -> DueJobMapper.of(tx).settleDue(0, 1_000)).size()))
           .containsExactly(32, 8, 0);
@@ -154,7 +154,7 @@ final class HeldBackJobsTest {
           new JobWrites(new ValidatedChanges(), limited, bookmarks, signals,
               new JobMeters(new SimpleMeterRegistry(), new QueueActivity()), jobId -> {});
       JobClaimer claimer = new JobClaimer(writes, limited, bookmarks);
-      return opened.inTransaction(tx -> claimer.claim(tx, requests)).jobs().stream().flatMap(List::stream).map(JobRow::seq).toList();
+      return opened.inTransaction(tx -> claimer.claim(tx, requests)).stream().flatMap(List::stream).map(JobRow::seq).toList();
     }
   }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Thorough
 final class LargeBacklogTest {
   private static final int JOBS = Integer.getInteger("backlog.jobs", Thorough.ASKED ? 100_000 : 10_000);
-  private static final String COLUMNS = "insert into job (job_id, queue, state, claimable, due_at, priority, run_at, "
+  private static final String COLUMNS = "insert into job (job_id, queue, state, claimable, recheck_at, priority, run_at, "
       + "max_attempts, created_at, updated_at, payload) ";
   private static final String VALUES = "'j' || n, 'q' || (n % 2), 'queued', n % 10 <> 0, "
       + "case when n % 10 = 0 then 4102444800000 end, n % 7, case when n % 10 = 0 then 4102444800000 else n end, 5, n, n, '{}'";

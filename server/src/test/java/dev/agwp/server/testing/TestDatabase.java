@@ -13,6 +13,9 @@ import dev.agwp.server.http.TlsFiles;
 import dev.agwp.server.http.grizzly.AllowedOrigins;
 import dev.agwp.server.http.grizzly.Limits;
 import dev.agwp.server.job.artifact.ArtifactLimits;
+import dev.agwp.server.job.store.JobHeader;
+import dev.agwp.server.job.store.RemovalMapper;
+import dev.agwp.server.job.store.StateMapper;
 import dev.agwp.server.retention.Retention;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.PoolSize;
@@ -277,6 +280,43 @@ public final class TestDatabase implements AutoCloseable {
     }
   }
 
+  /** Runs a statement that inserts rows into job, and gives the new jobs empty payloads and their part in the counts. */
+  public int insertJobs(String sql) {
+    int inserted = change(sql);
+    change("insert into job_definition (seq, job_id, payload) select seq, job_id, '{}' from job "
+        + "where not exists (select 1 from job_definition where job_definition.seq = job.seq)");
+    recount();
+    return inserted;
+  }
+
+  /** Deletes the jobs that match a condition on job, as retention does, but whatever their state and age. */
+  public void deleteJobs(String condition) {
+    String[] jobIds = rows("select job_id from job where " + condition).toArray(String[]::new);
+    try (Database database = AgwpDatabase.open(url)) {
+      List<JobHeader> jobs = database.inTransaction(tx -> StateMapper.of(tx).lock(jobIds));
+      change("delete from job where " + condition);
+      database.inTransaction(tx -> {
+        RemovalMapper.of(tx).deleteRest(jobs);
+        return null;
+      });
+    }
+    recount();
+  }
+
+  /** Counts the jobs again after a test has changed their states or queues by SQL. No call may change jobs meanwhile. */
+  public void recount() {
+    change("""
+        begin;
+        delete from job_count_change;
+        delete from job_count;
+        insert into job_count (queue, jobs, succeeded, failed, dead, cancelled)
+        select queue, count(*), count(*) filter (where state = 'succeeded'), count(*) filter (where state = 'succeeded' and outcome = 'failed'),
+               count(*) filter (where state = 'dead'), count(*) filter (where state = 'cancelled')
+          from job
+         group by queue;
+        commit""");
+  }
+
   /** Every row as the text of its columns joined by a bar, for comparing before and after. */
   public synchronized List<String> rows(String sql) {
     try {
@@ -323,7 +363,7 @@ public final class TestDatabase implements AutoCloseable {
         "lease_ticket_path order by ticket, path", "integration order by repo, sequence",
         "integration_path order by repo, path, sequence", "reusable_result order by seq", "gate order by gate_id",
         "enqueue_request order by principal, request_id", "job_deadline order by job_id", "job_sequence order by queue, sequence_key",
-        "sequence_member order by seq", "job_rerun order by seq")) {
+        "sequence_member order by seq", "job_label order by seq, label", "job_definition order by seq")) {
       all.addAll(rows("select * from " + table));
     }
     all.addAll(rows("select seq, attempt, start_offset, octet_length(data) from job_log_chunk order by seq, attempt, start_offset"));
@@ -367,7 +407,7 @@ public final class TestDatabase implements AutoCloseable {
 
   /** Moves the end of the lease into the past, as if its time had gone by. */
   public void expireLease(String jobId) {
-    int moved = change("update job set lease_expires_at = 1, due_at = 1 where state = 'claimed' and job_id = '" + jobId + "'");
+    int moved = change("update job set lease_expires_at = 1, recheck_at = 1 where state = 'claimed' and job_id = '" + jobId + "'");
     if (moved != 1) {
       throw new IllegalStateException("job " + jobId + " is not claimed");
     }
@@ -375,7 +415,7 @@ public final class TestDatabase implements AutoCloseable {
 
   /** Moves the time from which a job may be claimed into the past. */
   public void makeDue(String jobId) {
-    change("update job set run_at = 1, due_at = 1 where state = 'queued' and job_id = '" + jobId + "'");
+    change("update job set run_at = 1, recheck_at = 1 where state = 'queued' and job_id = '" + jobId + "'");
   }
 
   public Connection connect() throws SQLException {

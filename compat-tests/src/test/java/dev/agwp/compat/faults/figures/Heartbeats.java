@@ -40,7 +40,7 @@ final class Heartbeats {
       // What a connection has counted is in the statistics by the time it has ended.
       alone.server.close();
       Awaitility.await().until(() -> alone.postgres.count("select count(*) from pg_stat_activity where application_name like 'agwp%'") == 0);
-      // No other update can be: a claim changes the state, and to put off a job that is due changes due_at, which are both in indexes.
+      // No other update can be: a claim changes the state, and to put off a job that is due changes recheck_at, which are both in indexes.
       long inPlace = alone.postgres.count("select n_tup_hot_upd from pg_stat_user_tables where relname = 'job'");
       long updates = alone.postgres.count("select n_tup_upd from pg_stat_user_tables where relname = 'job'") - JOBS;
       double percent = 100.0 * inPlace / heartbeats.sent.get();

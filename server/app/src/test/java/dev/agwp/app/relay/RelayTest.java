@@ -116,7 +116,7 @@ final class RelayTest {
       Outboxes.insert(application, JOB);
       String id = application.rows("select id from agwp_outbox").get(0);
       api.cancel(api.aQueuedJob("\"request_id\": \"" + id + "\"")).ok();
-      database.change("delete from job");
+      database.deleteJobs("true");
 
       assertThat(relay(application, api).status()).isZero();
 

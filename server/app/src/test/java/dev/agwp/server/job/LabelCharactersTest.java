@@ -65,7 +65,7 @@ final class LabelCharactersTest {
 
     await().until(() -> search(api, "queue=triage&labels=pr%3D%2312").size() == 1);
     assertThat(api.get("/v1/jobs?queue=triage").ok().at("/jobs/0/labels")).extracting(JsonNode::asText).containsExactlyElementsOf(LABELS);
-    database.change("delete from job");
+    database.deleteJobs("true");
     assertThat(database.number("select count(*) from job_label")).isZero();
   }
 

@@ -120,7 +120,7 @@ final class EndedCountsTest {
           api.cancel(jobId);
           api.retry(jobId);
         }
-        case 2 -> database.change("delete from job where job_id = '" + jobId + "'");
+        case 2 -> database.deleteJobs("job_id = '" + jobId + "'");
         default -> api.post("/v1/jobs/claim", "{\"queues\": [\"" + queue + "\"], \"worker\": \"" + worker + "\", \"max_jobs\": 3}").ok().get("jobs")
             .forEach(job -> end(database, api, job.get("job_id").asText(), worker, random));
       }
@@ -136,7 +136,7 @@ final class EndedCountsTest {
     } else {
       api.call("complete", jobId, worker);
       if (random.nextInt(4) == 0) {
-        database.change("delete from job where job_id = '" + jobId + "'");
+        database.deleteJobs("job_id = '" + jobId + "'");
       }
     }
   }
@@ -167,7 +167,7 @@ final class EndedCountsTest {
 
     // An older server leaves claim_position unchanged, whether or not this server has completed the job before.
     database.change("update job set state = 'queued', outcome = null where job_id = '" + rerun + "'");
-    database.change("update job set state = 'succeeded', outcome = 'failed', lease_expires_at = null, due_at = null where job_id in ('" + rerun
+    database.change("update job set state = 'succeeded', outcome = 'failed', lease_expires_at = null, recheck_at = null where job_id in ('" + rerun
         + "', '" + api.aClaimedJob("w") + "')");
 
     assertDepthsAreCounts(database, api);
@@ -249,7 +249,7 @@ final class EndedCountsTest {
     database.change("delete from job_ended where state = 'all'");
     api.aQueuedJob();
     api.aQueuedJob();
-    database.change("delete from job where job_id = '" + removed + "'");
+    database.deleteJobs("job_id = '" + removed + "'");
 
     migrate(database, "0029_all_jobs_fill.sql");
 

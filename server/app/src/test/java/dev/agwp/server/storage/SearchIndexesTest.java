@@ -84,7 +84,7 @@ final class SearchIndexesTest {
     failedThenCompleted(api, "100% of \\\"Links\\\" are_broken");
     index(database);
     failedThenCompleted(api, "Größe 😀😀 OR links*");
-    database.change("delete from job where job_id = '" + failedThenCompleted(api, "links that are gone") + "'");
+    database.deleteJobs("job_id = '" + failedThenCompleted(api, "links that are gone") + "'");
     List<String> searches = Stream.of("LINKS", "0% o", "\"links\"", "e_b", "öße", "😀😀", " OR ", "ks*", "ks", "no answer", "timeout")
         .map(text -> "text=" + URLEncoder.encode(text, StandardCharsets.UTF_8)).toList();
 

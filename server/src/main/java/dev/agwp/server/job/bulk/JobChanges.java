@@ -3,12 +3,13 @@ package dev.agwp.server.job.bulk;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.http.message.Timestamps;
-import dev.agwp.server.job.graph.FollowUps;
-import dev.agwp.server.job.store.JobMapper;
+import dev.agwp.server.job.store.Cancellation;
+import dev.agwp.server.job.store.JobHeader;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.JobSearch;
-import dev.agwp.server.job.store.KeptKeyMapper;
 import dev.agwp.server.job.store.SearchMapper;
+import dev.agwp.server.job.store.StateMapper;
+import dev.agwp.server.job.write.FollowUps;
 import dev.agwp.server.job.write.JobEvents;
 import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.message.ChangeJobsRequest;
@@ -19,8 +20,6 @@ import dev.agwp.server.storage.RepeatedFailure;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.storage.UniqueViolation;
 import dev.agwp.server.waiting.RepeatedWork;
-import dev.agwp.spec.audit.Event;
-import dev.agwp.spec.audit.Event.Field;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +27,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.apache.ibatis.exceptions.PersistenceException;
 
 /**
@@ -133,38 +131,41 @@ public final class JobChanges extends RepeatedWork {
   private JobChangeRow apply(Transaction tx, JobChangeRow change, JobSearch.Found found, List<JobRow> locked) {
     Caller caller = new Caller(change.principal(), Set.of(), NamePatterns.ALL, change.jobChangeId(), null);
     ChangeJobsRequest asked = change.asked();
-    // Not within a graph: a clean-up that is retried before the job that it comes after would run at once (ADR-0050).
-    boolean mayEndEarly = asked.getChange() == JobChangeKind.RETRY && locked.stream().noneMatch(JobRow::comesAfterOthers);
-    long untilNanos = System.nanoTime() + STEP_NANOS;
-    List<Event> events = new ArrayList<>();
-    int tried = 0;
-    while (tried < locked.size() && (tried == 0 || !mayEndEarly || System.nanoTime() - untilNanos < 0)) {
-      change(tx, caller, asked, locked.get(tried++)).ifPresent(events::add);
+    Long[] seqs = locked.stream().map(JobRow::seq).toArray(Long[]::new);
+    List<JobHeader> changed = new ArrayList<>();
+    int tried = locked.size();
+    switch (asked.getChange()) {
+      case CANCEL -> changed.addAll(writes.cancel(tx, locked.stream().map(job -> Cancellation.byUser(job.jobId(), caller)).toList()));
+      case RETRY -> tried = retry(tx, caller, locked, changed);
+      case RELEASE -> {
+        changed.addAll(StateMapper.of(tx).takeBack(seqs));
+        writes.changed(tx, changed, job -> JobEvents.takenBack(caller, job));
+      }
+      case MOVE -> {
+        changed.addAll(StateMapper.of(tx).move(seqs, asked.getPriority(), Timestamps.toMillis(asked.getRunAt())));
+        writes.changed(tx, changed, job -> JobEvents.moved(caller, job));
+      }
     }
-    writes.changed(tx, events);
-    if (asked.getChange() == JobChangeKind.RETRY) {
-      Set<String> retried = events.stream().map(event -> event.text(Field.JOB_ID)).collect(Collectors.toSet());
-      locked.stream().filter(job -> retried.contains(job.jobId())).forEach(job -> writes.changed(tx, FollowUps.requeue(tx, writes, caller, job)));
-    }
-    writes.mayBeClaimable(tx, locked.stream().map(JobRow::queue).toList());
     Long next = tried == locked.size() ? found.lookedTo() : Long.valueOf(locked.get(tried - 1).seq());
     long looked = found.jobs().stream().filter(job -> next == null || job.seq() >= next).count();
-    return change.after(next, looked, events.size(), looked - events.size());
+    return change.after(next, looked, changed.size(), looked - changed.size());
   }
 
-  /** Empty where it is refused. */
-  private Optional<Event> change(Transaction tx, Caller caller, ChangeJobsRequest asked, JobRow job) {
-    JobMapper jobs = JobMapper.of(tx);
-    return Optional.ofNullable(switch (asked.getChange()) {
-      case CANCEL -> {
-        KeptKeyMapper.of(tx).keepBeforeCancel(job.jobId());
-        yield JobEvents.cancelled(caller, jobs.cancel(job.jobId()));
-      }
+  /** Retries one job at a time, because each can take the unique key of the next. Returns how many it has tried. */
+  private int retry(Transaction tx, Caller caller, List<JobRow> locked, List<JobHeader> retried) {
+    // Not within a graph: a clean-up that is retried before the job that it comes after would run at once (ADR-0050).
+    boolean mayEndEarly = locked.stream().noneMatch(JobRow::comesAfterOthers);
+    long untilNanos = System.nanoTime() + STEP_NANOS;
+    int tried = 0;
+    while (tried < locked.size() && (tried == 0 || !mayEndEarly || System.nanoTime() - untilNanos < 0)) {
+      JobRow job = locked.get(tried++);
       // Checked first, because a rejection after the update would roll back the whole batch on every try.
-      case RETRY -> writes.mayRetry(tx, job.jobId(), job.queue(), job.uniqueKey())
-          ? JobEvents.retried(caller, jobs.retry(job.jobId())) : null;
-      case RELEASE -> JobEvents.takenBack(caller, jobs.takeBack(job.jobId()));
-      case MOVE -> JobEvents.moved(caller, jobs.move(job.jobId(), asked.getPriority(), Timestamps.toMillis(asked.getRunAt())));
-    });
+      if (writes.mayRetry(tx, job.header(), job.uniqueKey())) {
+        writes.requeued(tx, caller, StateMapper.of(tx).retry(new Long[] {job.seq()}), job.state());
+        retried.add(job.header());
+      }
+    }
+    retried.forEach(job -> FollowUps.requeue(tx, writes, caller, job));
+    return tried;
   }
 }

@@ -6,8 +6,6 @@ import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.Holder;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.write.BatchWriter;
-import dev.agwp.server.job.write.Claimer;
-import dev.agwp.server.job.write.DueJobs;
 import dev.agwp.server.job.write.WriteResult;
 import dev.agwp.server.job.write.WriteResult.RetryAlone;
 import dev.agwp.server.message.ClaimJobRequest;
@@ -31,16 +29,14 @@ public final class ClaimJob {
   private final Database database;
   private final BatchWriter writer;
   private final JobClaimer claimer;
-  private final DueJobs dueJobs;
   private final ClaimWaiters waiters;
   private final RateLimitWakeups wakeups;
   private final WorkerContacts contacts;
 
-  public ClaimJob(Database database, BatchWriter writer, JobClaimer claimer, DueJobs dueJobs, ClaimWaiters waiters, WorkerContacts contacts) {
+  public ClaimJob(Database database, BatchWriter writer, JobClaimer claimer, ClaimWaiters waiters, WorkerContacts contacts) {
     this.database = database;
     this.writer = writer;
     this.claimer = claimer;
-    this.dueJobs = dueJobs;
     this.waiters = waiters;
     this.contacts = contacts;
     this.wakeups = new RateLimitWakeups(database, queue -> claimer.isLimited(List.of(queue)), waiters);
@@ -74,15 +70,12 @@ public final class ClaimJob {
   }
 
   private List<JobRow> claimAlone(Deadline deadline, Claiming wanted) {
-    Claimer.Result claimed;
     try {
-      claimed = database.inTransaction(deadline, tx -> claimer.claim(tx, List.of(wanted)));
+      return database.inTransaction(deadline, tx -> claimer.claim(tx, List.of(wanted))).get(0);
     } catch (UniqueViolation sameRequestWasFaster) {
       // The same request id was delivered twice and the other delivery has claimed: its jobs are the answer of both.
       return JobClaimer.byPosition(database.inTransaction(deadline, tx -> ClaimMapper.of(tx).findClaimed(List.of(wanted))));
     }
-    dueJobs.announce(claimed.settled());
-    return claimed.jobs().get(0);
   }
 
   private static ClaimJobResponse response(Caller caller, List<JobRow> jobs) {

@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.toList;
 import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.JobRow;
-import dev.agwp.server.job.store.SettledJob;
 import dev.agwp.server.job.store.Stretch;
 import dev.agwp.server.job.write.Bookmarks;
 import dev.agwp.server.job.write.Claimer;
@@ -36,14 +35,16 @@ public final class JobClaimer implements Claimer {
   private record Group(List<String> queues, int maxJobs) {}
 
   @Override
-  public Result claim(Transaction tx, List<Claiming> requests) {
+  public List<List<JobRow>> claim(Transaction tx, List<Claiming> requests) {
     List<PendingClaim> claims = requests.stream().map(PendingClaim::new).toList();
     addHeldJobs(tx, claims.stream().filter(claim -> claim.request().requestId() != null).toList());
     Map<Group, List<PendingClaim>> groups = claims.stream().filter(PendingClaim::isEmpty)
         .collect(groupingBy(claim -> new Group(claim.request().queues(), claim.request().maxJobsNow()), LinkedHashMap::new, toList()));
-    List<SettledJob> settled = groups.isEmpty() ? List.of() : writes.settleBeforeClaim(tx);
+    if (!groups.isEmpty()) {
+      writes.due().settleBeforeClaim(tx);
+    }
     claimNewJobs(tx, groups);
-    return new Result(claims.stream().map(PendingClaim::jobs).toList(), settled);
+    return claims.stream().map(PendingClaim::jobs).toList();
   }
 
   /** Returns whether any of the queues has a limit or concurrency keys. */

@@ -30,7 +30,7 @@ final class PendingClaim {
         claim.request().memory().addRow(job.jobId(), job.bytes());
         claim.add(job);
       }
-      writes.recordClaims(tx, claim.request(), jobs.subList(first, next));
+      writes.claimed(tx, claim.request(), jobs.subList(first, next));
     }
   }
 

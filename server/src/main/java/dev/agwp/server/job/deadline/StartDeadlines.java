@@ -1,10 +1,8 @@
 package dev.agwp.server.job.deadline;
 
-import dev.agwp.server.job.store.JobRow;
-import dev.agwp.server.job.write.JobEvents;
+import dev.agwp.server.job.store.DeadlineMapper;
 import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.storage.Database;
-import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.waiting.DatabaseWork;
 import java.util.List;
 
@@ -22,20 +20,6 @@ public final class StartDeadlines extends DatabaseWork {
     this.writes = writes;
   }
 
-  /** Sets the deadline of a job that this transaction has inserted. A job that arrives late is dead before any worker can claim it. */
-  public static void add(Transaction tx, JobWrites writes, JobRow job, long startBy) {
-    if (isLate(job, startBy)) {
-      expire(tx, writes, job.jobId());
-    } else {
-      DeadlineMapper.of(tx).add(job.jobId(), startBy);
-    }
-  }
-
-  /** Whether the deadline had passed when the job was enqueued. */
-  public static boolean isLate(JobRow job, long startBy) {
-    return startBy <= job.createdAt();
-  }
-
   @Override
   public void start() {
     // Deadlines may have passed while no server was running.
@@ -49,16 +33,9 @@ public final class StartDeadlines extends DatabaseWork {
     while (more && !isStopping()) {
       more = database.inTransaction(tx -> {
         List<String> jobIds = DeadlineMapper.of(tx).takePassed(BATCH_SIZE);
-        jobIds.forEach(jobId -> expire(tx, writes, jobId));
+        writes.expireUnstarted(tx, jobIds);
         return jobIds.size() == BATCH_SIZE;
       });
-    }
-  }
-
-  private static void expire(Transaction tx, JobWrites writes, String jobId) {
-    JobRow dead = DeadlineMapper.of(tx).expire(jobId);
-    if (dead != null) {
-      writes.changed(tx, List.of(JobEvents.notStarted(dead)));
     }
   }
 }

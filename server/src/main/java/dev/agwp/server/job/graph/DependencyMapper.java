@@ -1,8 +1,10 @@
 package dev.agwp.server.job.graph;
 
+import dev.agwp.server.job.store.JobHeader;
 import dev.agwp.server.job.store.JobQueueRow;
-import dev.agwp.server.job.store.JobRow;
+import dev.agwp.server.storage.Columns;
 import dev.agwp.server.storage.Transaction;
+import java.sql.SQLException;
 import java.util.List;
 import org.apache.ibatis.annotations.Param;
 
@@ -23,6 +25,18 @@ public interface DependencyMapper {
 
   int add(@Param("rows") List<Edge> edges);
 
+  /** Records on the edges to these jobs how they have finished. */
+  void setResult(@Param("names") String[] jobIds, @Param("endedAs") String result);
+
+  /** Records on the edges to these jobs that they are unfinished again. */
+  void clearResults(@Param("names") String[] jobIds);
+
+  /** Has the edges of retried, blocked jobs checked again. A failure counts only for a job that runs despite it, because the others now wait. */
+  void recheckAfterRetry(@Param("names") String[] jobIds);
+
+  /** Lists the unfinished jobs for which these cancelled parents were waiting. */
+  void addOrphans(@Param("names") String[] parentIds);
+
   boolean anyUnsettled();
 
   /** A job for which a cancelled parent was waiting. It is not a child if it is a dependency that was retried meanwhile. */
@@ -33,17 +47,19 @@ public interface DependencyMapper {
   /** Deletes and returns orphans that no other transaction has locked. */
   List<Orphan> takeOrphans(@Param("rowsMax") int rowsMax);
 
-  JobRow markParentCancelled(Orphan orphan);
-
   List<Ended> takeUnsettled(@Param("rowsMax") int rowsMax);
 
-  /** The queue of a job that need not wait any longer, else null. */
-  String unblock(@Param("jobId") String jobId);
+  /** A blocked job, its {@code on_dependency_failure}, and the state of its dependencies. */
+  record Blocked(long seq, String jobId, boolean queued, String policy, boolean anyUnfinished, boolean anyFailed) {}
 
-  JobRow cancel(@Param("jobId") String jobId, @Param("why") String why);
+  List<Blocked> blockedAmong(@Param("names") String[] jobIds);
 
   /** A job with a dependency. {@code uniqueKey}, {@code rerunOf} and {@code parentId} may be null. */
-  record Dependent(String jobId, String queue, String uniqueKey, String rerunOf, boolean blocked, String parentId, boolean cancelledByDependency) {}
+  record Dependent(JobHeader job, String uniqueKey, String rerunOf, String parentId, boolean cancelledByDependency) {
+    public Dependent(Columns row) throws SQLException {
+      this(new JobHeader(row), row.text(), row.text(), row.text(), row.bool());
+    }
+  }
 
   /** Locks and returns the jobs that depend directly on any of these jobs, newest first. */
   List<Dependent> lockDependents(@Param("names") String[] jobIds);
@@ -55,9 +71,9 @@ public interface DependencyMapper {
 
   int replaceInAfter(@Param("names") String[] dependentIds, @Param("originalId") String originalId, @Param("copyId") String copyId);
 
-  /** The jobs must be locked, blocked and cancelled. They stay blocked. */
-  List<GraphRerun.Requeued> requeue(@Param("names") String[] jobIds);
+  /** Sets {@code updated_at}. */
+  void touch(@Param("names") String[] jobIds);
 
-  /** Makes {@link BlockedJobs} check the failed dependencies of these jobs again. */
+  /** Has the failed dependencies of these jobs checked again. */
   int unsettleFailed(@Param("names") String[] jobIds);
 }

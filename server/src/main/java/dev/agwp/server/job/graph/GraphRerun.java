@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Puts the copy of a rerun job into the dependency graph. The transaction must have locked the original. */
@@ -16,9 +17,6 @@ public final class GraphRerun {
   private final DependencyMapper dependencies;
   private final String originalId;
   private final String copyId;
-
-  /** A dependent job that was cancelled and is queued again. */
-  public record Requeued(String jobId, String queue, long attempts, long updatedAt) {}
 
   public GraphRerun(Transaction tx, String originalId, String copyId) {
     this.dependencies = DependencyMapper.of(tx);
@@ -39,42 +37,44 @@ public final class GraphRerun {
    * original's own children are left alone, because the copy enqueues new ones.
    *
    * @param parentId the original's parent, which does not wait for the copy, because its step names the original
+   * @param requeue queues the cancelled jobs with these IDs again
    */
-  public List<Requeued> moveDependents(@Nullable String parentId) {
+  public void moveDependents(@Nullable String parentId, Consumer<String[]> requeue) {
     List<Dependent> level = blockedDependents(new String[] {originalId}).stream()
-        .filter(job -> !job.jobId().equals(parentId) && !originalId.equals(job.parentId())).toList();
+        .filter(each -> !each.job().jobId().equals(parentId) && !originalId.equals(each.parentId())).toList();
     if (level.isEmpty()) {
-      return List.of();
+      return;
     }
-    String[] direct = level.stream().map(Dependent::jobId).toArray(String[]::new);
+    String[] direct = level.stream().map(each -> each.job().jobId()).toArray(String[]::new);
     dependencies.link(new String[] {copyId});
     dependencies.moveEdges(direct, originalId, copyId);
     dependencies.replaceInAfter(direct, originalId, copyId);
+    dependencies.touch(direct);
 
     // Each level is read after the previous one is requeued, so it includes the jobs that BlockedJobs cancelled concurrently.
-    List<Requeued> requeued = new ArrayList<>();
+    List<String> requeued = new ArrayList<>();
     Set<UniqueKey> usedKeys = new HashSet<>();
     for (String[] jobIds = toRequeue(level, usedKeys); jobIds.length > 0; jobIds = toRequeue(blockedDependents(jobIds), usedKeys)) {
-      requeued.addAll(dependencies.requeue(jobIds));
+      requeue.accept(jobIds);
+      requeued.addAll(List.of(jobIds));
     }
     // BlockedJobs cancels a job again if another of its dependencies has failed too.
-    dependencies.unsettleFailed(requeued.stream().map(Requeued::jobId).toArray(String[]::new));
-    return requeued;
+    dependencies.unsettleFailed(requeued.toArray(String[]::new));
   }
 
   /** Omits a dependent that was itself rerun, because its copy has replaced it and the work would otherwise run twice. */
   private List<Dependent> blockedDependents(String[] jobIds) {
     List<Dependent> all = dependencies.lockDependents(jobIds);
     Set<String> replaced = all.stream().map(Dependent::rerunOf).filter(Objects::nonNull).collect(Collectors.toSet());
-    return all.stream().filter(job -> job.blocked() && !replaced.contains(job.jobId())).toList();
+    return all.stream().filter(each -> each.job().blockedBy() != null && !replaced.contains(each.job().jobId())).toList();
   }
 
   /** Of several cancelled jobs with one unique key, only the first can be queued. */
   private static String[] toRequeue(List<Dependent> dependents, Set<UniqueKey> usedKeys) {
     List<String> jobIds = new ArrayList<>();
-    for (Dependent job : dependents) {
-      if (job.cancelledByDependency() && (job.uniqueKey() == null || usedKeys.add(new UniqueKey(job.queue(), job.uniqueKey())))) {
-        jobIds.add(job.jobId());
+    for (Dependent each : dependents) {
+      if (each.cancelledByDependency() && (each.uniqueKey() == null || usedKeys.add(new UniqueKey(each.job().queue(), each.uniqueKey())))) {
+        jobIds.add(each.job().jobId());
       }
     }
     return jobIds.toArray(String[]::new);

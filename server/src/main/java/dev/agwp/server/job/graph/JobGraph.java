@@ -4,24 +4,22 @@ import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
 
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.job.graph.DependencyMapper.Edge;
-import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.NewJob;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Quoted;
 import dev.agwp.server.storage.Transaction;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The jobs of one call, of which some come after others (ADR-0050). */
 public final class JobGraph {
@@ -91,59 +89,54 @@ public final class JobGraph {
     return jobs.get(place).name() == null ? "jobs[" + place + "]" : jobs.get(place).name();
   }
 
+  /** Returns the jobs, each after its dependencies and its predecessor in a sequence. */
+  public List<NewJob> inOrder() {
+    return order.stream().map(jobs::get).toList();
+  }
+
+  /** Returns the jobs of the call that others name in {@code after}. */
+  public List<NewJob> namedDependencies() {
+    return jobs.stream().flatMap(job -> job.after().stream()).map(placeByName::get).filter(Objects::nonNull).distinct().map(jobs::get).toList();
+  }
+
   /**
-   * Stores them in their order: a name stands for the job that is alive under its unique key, where there is one.
+   * Locks the stored jobs that the call depends on, in one statement and before any unique key, so that two calls do not wait for each other.
    *
-   * @param storeOrFind answers for each job that one, or the one it has stored
-   * @return in the order of the call
-   * @throws ApiException {@code invalid_argument} when one comes after a job that there is not, or that its caller may not see
+   * @param namedIds the stored jobs that stand for named dependencies
+   * @return the IDs of the jobs that exist and that the caller may see
    */
-  public List<JobRow> store(Transaction tx, Function<List<NewJob>, List<JobRow>> storeOrFind) {
+  public Set<String> lockDependencies(Transaction tx, Collection<String> namedIds) {
     Set<String> linked = new HashSet<>();
-    // At once, in the order of the database: two calls that name the same ones each in its own would wait for each other.
-    link(tx, jobs.stream().flatMap(job -> job.after().stream()).filter(each -> !placeByName.containsKey(each)).toList(), linked);
-    JobRow[] rows = storeInOrder(tx, storeOrFind, linked);
-    // One that is found stays as it is, though retention may have removed some that it comes after.
-    List<Integer> stored = order.stream().filter(place -> jobs.get(place).isStoredAs(rows[place])).toList();
-    List<Edge> edges = stored.stream().flatMap(place -> afterIds(place, rows).stream().map(id -> new Edge(rows[place].jobId(), id))).toList();
+    link(tx, Stream.concat(namedIds.stream(), jobs.stream().flatMap(job -> job.after().stream()).filter(each -> !placeByName.containsKey(each)))
+        .toList(), linked);
+    return linked;
+  }
+
+  /** Returns the job with IDs in place of names. {@code idOf} gives the ID of a job of the call, or of the stored job that stands for it. */
+  public NewJob withIds(NewJob job, Function<NewJob, String> idOf) {
+    return job.comingAfter(
+        job.after().stream().map(each -> placeByName.containsKey(each) ? idOf.apply(jobs.get(placeByName.get(each))) : each).distinct().toList());
+  }
+
+  /**
+   * Adds the edges of the jobs that were stored.
+   *
+   * @param stored results of {@link #withIds}
+   * @param linked the result of {@link #lockDependencies}
+   * @throws ApiException {@code invalid_argument} if a dependency does not exist, or the caller may not see it
+   */
+  public void addEdges(Transaction tx, List<NewJob> stored, Set<String> linked) {
+    List<Edge> edges = stored.stream().flatMap(job -> job.after().stream().map(id -> new Edge(job.jobId(), id))).toList();
     link(tx, edges.stream().map(Edge::afterId).toList(), linked);
-    stored.forEach(place -> checkKept(place, afterIds(place, rows), linked));
+    for (Edge edge : edges) {
+      if (!linked.contains(edge.afterId())) {
+        throw refusal(jobs.stream().map(NewJob::jobId).toList().indexOf(edge.jobId()), "after",
+            "must contain names of jobs in this batch or ids of stored jobs, got " + Quoted.text(edge.afterId()));
+      }
+    }
     if (!edges.isEmpty()) {
       DependencyMapper.of(tx).add(edges);
     }
-    return List.of(rows);
-  }
-
-  /** As many at once as there can be: the ID is unknown in advance only for a job that may exist already. */
-  private JobRow[] storeInOrder(Transaction tx, Function<List<NewJob>, List<JobRow>> storeOrFind, Set<String> linked) {
-    JobRow[] rows = new JobRow[jobs.size()];
-    Deque<Integer> left = new ArrayDeque<>(order);
-    while (!left.isEmpty()) {
-      List<Integer> places = new ArrayList<>();
-      while (!left.isEmpty() && !afterIds(left.peek(), rows).contains(null)) {
-        places.add(left.remove());
-      }
-      // Those that others can see are locked before the unique keys of the jobs after them, as by a call that names their ids.
-      link(tx, places.stream().flatMap(place -> jobs.get(place).after().stream()).map(placeByName::get)
-          .filter(before -> before != null && rows[before] != null && !jobs.get(before).isStoredAs(rows[before]))
-          .map(before -> rows[before].jobId()).toList(), linked);
-      Iterator<JobRow> found =
-          storeOrFind.apply(places.stream().map(place -> jobs.get(place).comingAfter(afterIds(place, rows))).toList()).iterator();
-      places.forEach(place -> rows[place] = found.next());
-    }
-    return rows;
-  }
-
-  /** Of the jobs that the one at a place comes after; null for one that is not known yet. */
-  private List<String> afterIds(int place, JobRow[] rows) {
-    return jobs.get(place).after().stream().map(each -> placeByName.containsKey(each) ? id(placeByName.get(each), rows) : each).distinct().toList();
-  }
-
-  private String id(int place, JobRow[] rows) {
-    if (rows[place] != null) {
-      return rows[place].jobId();
-    }
-    return jobs.get(place).mayExist() ? null : jobs.get(place).jobId();
   }
 
   /** Adds those to {@code linked} that there are, and that the caller may see. */
@@ -152,14 +145,6 @@ public final class JobGraph {
     if (others.length > 0) {
       NamePatterns visible = jobs.get(0).caller().queues();
       DependencyMapper.of(tx).link(others).stream().filter(job -> visible.allow(job.queue())).forEach(job -> linked.add(job.jobId()));
-    }
-  }
-
-  private void checkKept(int place, List<String> afterIds, Set<String> linked) {
-    for (String id : afterIds) {
-      if (!linked.contains(id)) {
-        throw refusal(place, "after", "must contain names of jobs in this batch or ids of stored jobs, got " + Quoted.text(id));
-      }
     }
   }
 

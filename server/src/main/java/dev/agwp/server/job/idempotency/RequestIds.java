@@ -2,16 +2,14 @@ package dev.agwp.server.job.idempotency;
 
 import static dev.agwp.server.problem.ErrorCode.ALREADY_EXISTS;
 import static dev.agwp.server.problem.ErrorCode.INVALID_ARGUMENT;
+import static java.util.Objects.requireNonNull;
 
 import dev.agwp.server.job.idempotency.RequestMapper.Request;
-import dev.agwp.server.job.store.JobMapper;
-import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.NewJob;
 import dev.agwp.server.message.EnqueueJobRequest;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Quoted;
 import dev.agwp.server.problem.Reason;
-import dev.agwp.server.request.RequestMemory;
 import dev.agwp.server.storage.Transaction;
 import java.util.HashMap;
 import java.util.List;
@@ -51,44 +49,46 @@ public final class RequestIds {
   /**
    * Records the new request IDs. A concurrent call with one of them waits until this transaction ends.
    *
-   * @return the original job of each resent request, by the ID of the job that must therefore not be stored
-   * @throws ApiException {@code already_exists} if a request ID was used for another job, or its job has been deleted
+   * @return the ID of the original job of each resent request, by the ID of the job that must therefore not be stored
+   * @throws ApiException {@code already_exists} if a request ID was used for another job
    */
-  public Map<String, JobRow> reserve(Transaction tx, RequestMemory memory) {
-    Map<String, JobRow> originals = new HashMap<>();
+  public Map<String, String> reserve(Transaction tx) {
+    Map<String, String> originals = new HashMap<>();
     if (entries.isEmpty()) {
       return originals;
     }
     Set<String> reserved = Set.copyOf(RequestMapper.of(tx).reserve(principal, entries.values().stream().map(Entry::request).toList()));
-    entries.forEach((id, entry) -> {
-      if (!reserved.contains(id)) {
-        JobRow original = original(tx, entry);
-        memory.requireRow(entry.request().jobId(), original.bytes());
-        originals.put(entry.request().jobId(), original);
+    String[] resent = entries.keySet().stream().filter(id -> !reserved.contains(id)).toArray(String[]::new);
+    for (Request earlier : resent.length == 0 ? List.<Request>of() : RequestMapper.of(tx).find(principal, resent)) {
+      Entry entry = entry(earlier.requestId());
+      if (!earlier.bodyDigest().equals(entry.request().bodyDigest())) {
+        throw conflict(entry, "was used for a job with other fields; use a new ID for each job");
       }
-    });
+      originals.put(entry.request().jobId(), earlier.jobId());
+    }
     return originals;
   }
 
-  private JobRow original(Transaction tx, Entry entry) {
-    Request earlier = RequestMapper.of(tx).find(principal, entry.request().requestId());
-    String subject = entry.field() + " " + Quoted.text(earlier.requestId());
-    if (!earlier.bodyDigest().equals(entry.request().bodyDigest())) {
-      throw new ApiException(ALREADY_EXISTS, subject + " was used for a job with other fields; use a new ID for each job").at(entry.field());
-    }
-    JobRow job = JobMapper.of(tx).find(earlier.jobId());
-    if (job == null) {
-      throw new ApiException(ALREADY_EXISTS, subject + " has created job " + earlier.jobId() + ", which has since been deleted").at(entry.field())
-          .because(Reason.REMOVED);
-    }
-    return job;
+  /** Returns the error for a resent request whose original job no longer exists. */
+  public ApiException deleted(NewJob job, String originalId) {
+    return conflict(entry(requireNonNull(job.submission().requestId())), "has created job " + originalId + ", which has since been deleted")
+        .because(Reason.REMOVED);
   }
 
-  /** Records that a new request returned the job with its unique key, so that a resent request returns that job too. */
-  public void deduplicated(Transaction tx, NewJob job, JobRow existing) {
-    String id = job.submission().requestId();
-    if (id != null) {
-      RequestMapper.of(tx).setJob(principal, id, existing.jobId());
+  /** Records that new requests returned the jobs with their unique keys, so that a resent request returns that job too. */
+  public void deduplicated(Transaction tx, Map<String, String> existingIds) {
+    List<Request> changed = entries.values().stream().map(Entry::request).filter(request -> existingIds.containsKey(request.jobId()))
+        .map(request -> new Request(request.requestId(), request.bodyDigest(), requireNonNull(existingIds.get(request.jobId())))).toList();
+    if (!changed.isEmpty()) {
+      RequestMapper.of(tx).setJobs(principal, changed);
     }
+  }
+
+  private Entry entry(String requestId) {
+    return requireNonNull(entries.get(requestId));
+  }
+
+  private static ApiException conflict(Entry entry, String problem) {
+    return new ApiException(ALREADY_EXISTS, entry.field() + " " + Quoted.text(entry.request().requestId()) + " " + problem).at(entry.field());
   }
 }

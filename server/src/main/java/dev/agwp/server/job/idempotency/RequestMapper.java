@@ -15,9 +15,9 @@ public interface RequestMapper {
   /** Stores the requests whose IDs are new or have expired, and returns those IDs. Locks the rows of the other IDs. */
   List<String> reserve(@Param("principal") String principal, @Param("rows") List<Request> requests);
 
-  Request find(@Param("principal") String principal, @Param("requestId") String requestId);
+  List<Request> find(@Param("principal") String principal, @Param("names") String[] requestIds);
 
-  int setJob(@Param("principal") String principal, @Param("requestId") String requestId, @Param("jobId") String jobId);
+  void setJobs(@Param("principal") String principal, @Param("rows") List<Request> requests);
 
   boolean anyExpired();
 

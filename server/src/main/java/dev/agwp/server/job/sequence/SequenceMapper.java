@@ -3,43 +3,93 @@ package dev.agwp.server.job.sequence;
 import dev.agwp.server.storage.Transaction;
 import jakarta.annotation.Nullable;
 import java.util.List;
+import java.util.Set;
 import org.apache.ibatis.annotations.Param;
 
-/** The statements of SequenceMapper.xml. Triggers remove the members that finish, and add those that are retried. */
+/** The statements of SequenceMapper.xml. A member is a job that is unfinished, halts its sequence, or has just finished. */
 public interface SequenceMapper {
   static SequenceMapper of(Transaction tx) {
     return tx.mapper(SequenceMapper.class);
   }
 
-  record SequenceKey(String queue, String key) {}
+  /** Identifies a sequence. Transactions lock sequences in this order. */
+  record SequenceKey(String queue, String key) implements Comparable<SequenceKey> {
+    @Override
+    public int compareTo(SequenceKey other) {
+      return queue.equals(other.queue) ? key.compareTo(other.key) : queue.compareTo(other.queue);
+    }
+  }
 
-  /** An unfinished job of a sequence. {@code started} is true if it was ever claimed. */
-  record Member(String jobId, boolean claimed, boolean started, long burstStartedAt) {}
+  /** A row that belongs to a sequence. */
+  interface OfSequence {
+    String queue();
 
-  record Position(String jobId, long seq, String queue, String sequenceKey) {}
+    String key();
 
-  /** Creates or locks the sequences, in the order of the list. */
-  int lock(@Param("rows") List<SequenceKey> keys);
+    default SequenceKey sequence() {
+      return new SequenceKey(queue(), key());
+    }
+  }
 
-  /** Records the newest job. Returns 0 if the sequence has a higher version. */
-  int advance(@Param("key") SequenceKey key, @Param("seq") long seq, @Param("version") @Nullable Long version);
+  /** A sequence's highest version and last job. */
+  record Sequence(String queue, String key, @Nullable Long version, @Nullable Long lastSeq) implements OfSequence {}
 
-  int deleteIfUnused(@Param("key") SequenceKey key);
+  /** A job in a sequence. {@code burstStartedAt} is when the first of the jobs that replaced each other was enqueued. */
+  record Member(String queue, String key, long seq, long burstStartedAt, boolean haltOnFailure) implements OfSequence {}
 
-  /** Newest first. */
-  List<Member> lockNewestMembers(@Param("key") SequenceKey key, @Param("limit") int limit);
+  /** An unfinished member. A job that has waited for children counts as {@code claimed}, and one that was ever claimed as {@code started}. */
+  record Unfinished(String queue, String key, String jobId, boolean claimed, boolean started, long burstStartedAt) implements OfSequence {}
 
-  int addMember(@Param("key") SequenceKey key, @Param("seq") long seq, @Param("jobId") String jobId, @Param("burstStartedAt") long burstStartedAt);
+  /** The first member that is unfinished or halting, and whether it still waits for its turn. */
+  record Head(String queue, String key, long seq, boolean blocked) implements OfSequence {}
 
-  /** Activates the triggers for a job that this transaction has inserted, and blocks the job if it waits. */
-  int link(@Param("seq") long seq, @Param("runAt") long runAt, @Param("waits") boolean waits);
+  record Position(String queue, String key, long seq) implements OfSequence {}
 
-  int markSuperseded(@Param("jobId") String jobId, @Param("successorId") String successorId);
+  /** When a new job can run, and whether it must first wait for its turn. */
+  record Start(long seq, long runAt, boolean waits) {}
 
-  /** Omits the jobs without a sequence. */
-  List<Position> positions(@Param("names") String[] jobIds);
+  /** Locks the sequences in the order of the list. A new one has no last job. */
+  List<Sequence> createOrLock(@Param("rows") List<SequenceKey> keys);
 
-  /** Returns null if the sequence's last job has been deleted. */
+  /** Locks the existing sequences in the order of the list, and returns them without their versions. */
+  List<Sequence> lock(@Param("rows") List<SequenceKey> keys);
+
+  void save(@Param("rows") List<Sequence> sequences);
+
+  void delete(@Param("rows") List<Sequence> sequences);
+
+  /** Locks the jobs of the newest unfinished members, up to the limit for each key. */
+  List<Unfinished> lockUnfinished(@Param("rows") List<SequenceKey> keys, @Param("limit") int limit);
+
+  /** Adds unfinished members. A job that is still a member keeps its place. */
+  void addMembers(@Param("rows") List<Member> members);
+
+  /** Gives the original's place to its copy, and returns the original's seq. Returns null if the original does not halt its sequence. */
   @Nullable
-  Long lockLastSeq(@Param("key") SequenceKey key);
+  Long replaceHalting(@Param("originalId") String originalId, @Param("copySeq") long copySeq);
+
+  /** Ends the halts of the members before these, and keeps those members from halting later. */
+  void clearHalts(@Param("rows") List<Member> successors);
+
+  List<Head> heads(@Param("rows") List<SequenceKey> keys);
+
+  void setStarts(@Param("rows") List<Start> starts);
+
+  /** Affects only the members that halt on failure. */
+  void halt(@Param("ids") Long[] seqs);
+
+  /** Leaves halting members unchanged. */
+  void finish(@Param("ids") Long[] seqs);
+
+  /** Returns 0 if the job does not halt its sequence. */
+  int skip(@Param("seq") long seq);
+
+  List<Position> finishedMembers(@Param("limit") int limit);
+
+  void deleteFinished(@Param("ids") Long[] seqs);
+
+  /** Returns the member rows with which these jobs would rejoin their sequences. */
+  List<Member> membersOf(@Param("ids") Long[] seqs);
+
+  Set<Long> haltingAmong(@Param("ids") Long[] seqs);
 }

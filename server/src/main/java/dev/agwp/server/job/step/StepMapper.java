@@ -44,8 +44,6 @@ public interface StepMapper {
 
   boolean hasUnfinishedChild(@Param("step") StepRow step);
 
-  int deleteSequenceEdge(@Param("jobId") String jobId);
-
   /** Makes a released job wait for its edges. */
   int block(@Param("jobSeq") long jobSeq);
 

@@ -61,7 +61,7 @@ final class StepWriter {
     }
     StepRow saved = steps.save(job, step, usage.steps() + 1);
     String detail = "step=" + saved.name() + " revision=" + saved.revision() + " children=" + saved.children();
-    AuditLog.add(tx, JobEvents.stepSaved(call, job, saved.value(), detail, saved.savedAt()));
+    AuditLog.add(tx, JobEvents.stepSaved(call, job.header(), saved.value(), detail, saved.savedAt()));
     if (stored == null && step.children() > 0) {
       List<JobRow> children = enqueue(enqueueChildren);
       steps.addChildren(saved, IntStream.range(0, children.size()).mapToObj(place -> new Child(place, children.get(place).jobId())).toList());
@@ -90,14 +90,13 @@ final class StepWriter {
     if (!steps.hasUnfinishedChild(step)) {
       return false;
     }
-    // Locks the children, so that each finishes either before the next check or after the commit, when its trigger finds the blocked parent.
+    // Locks the children, so that each finishes either before the next check or after the commit, when it finds the edge of the blocked parent.
     List<JobQueueRow> children = DependencyMapper.of(tx).link(steps.childIds(step).toArray(String[]::new));
     if (!steps.hasUnfinishedChild(step)) {
       return false;
     }
     // The step waits a second time only if an operator has retried a child. Its edges then exist.
     if (step.releasedAttempts() == null) {
-      steps.deleteSequenceEdge(job.jobId());
       DependencyMapper.of(tx).add(children.stream().map(child -> new Edge(job.jobId(), child.jobId())).toList());
     }
     List<Release> release = List.of(new Release(call, 0));

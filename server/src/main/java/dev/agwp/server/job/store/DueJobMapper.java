@@ -11,14 +11,14 @@ public interface DueJobMapper {
   }
 
   /**
-   * The first ones that are due; of large ones on SQLite fewer.
+   * The first ones that are due.
    *
    * @param dueAtMin before which none is looked for, here and in {@link #millisUntilDue}
    */
   List<SettledJob> settleDue(@Param("dueAtMin") long dueAtMin, @Param("jobsMax") int jobsMax);
 
   /** Those of them that are queued again, for later. */
-  List<String> backOff(@Param("names") String[] expiredJobIds);
+  List<JobHeader> backOff(@Param("ids") Long[] expiredSeqs);
 
   Long millisUntilDue(@Param("dueAtMin") long dueAtMin);
 }

@@ -4,44 +4,35 @@ import dev.agwp.server.storage.Transaction;
 import java.util.List;
 import org.apache.ibatis.annotations.Param;
 
-/** Enqueueing, lookups and changes by operators. A change returns null if it was rejected. */
+/** Lookups of jobs. Lists omit the jobs that do not exist. */
 public interface JobMapper {
   static JobMapper of(Transaction tx) {
     return tx.mapper(JobMapper.class);
   }
 
-  /** The jobs that were stored; none for one whose unique key is taken. */
-  List<JobRow> enqueue(@Param("rows") List<NewJob> jobs);
-
-  /** On PostgreSQL alone. @param alone whether to wait until no other transaction has the lock; else only for one that has it alone */
-  int lockUniqueKeys(@Param("alone") boolean alone);
-
-  JobRow findLiveByUniqueKey(@Param("queue") String queue, @Param("uniqueKey") String uniqueKey);
-
   record UniqueKey(String queue, String key) {}
 
-  /** Those that there are, in any order. */
-  List<JobRow> findLiveByUniqueKeys(@Param("rows") List<UniqueKey> keys);
+  /** The unfinished job that has a unique key. */
+  record KeyHolder(String queue, String uniqueKey, String jobId) {}
 
-  JobRow cancel(@Param("jobId") String jobId);
-
-  JobRow retry(@Param("jobId") String jobId);
-
-  JobRow takeBack(@Param("jobId") String jobId);
-
-  JobRow move(@Param("jobId") String jobId, @Param("priority") Integer priority, @Param("runAt") Long runAt);
+  /** The result of {@link JobRow#bytes}, without the job in memory. */
+  record Size(String jobId, long bytes) {}
 
   JobRow find(@Param("jobId") String jobId);
 
   JobRow findAndLock(@Param("jobId") String jobId);
 
-  /** Those that are there, the newest first. */
+  /** Newest first. */
   List<JobRow> findAll(@Param("ids") Long[] seqs);
 
-  /** Those that are there, the oldest first. */
+  /** Oldest first. */
   List<JobRow> findByIds(@Param("names") String[] jobIds);
 
-  /** Those of these jobs that have ended. */
+  List<Size> sizes(@Param("names") String[] jobIds);
+
+  List<KeyHolder> findByUniqueKeys(@Param("rows") List<UniqueKey> keys);
+
+  /** Returns the IDs of the jobs that have finished. */
   List<String> endedAmong(@Param("names") String[] jobIds);
 
   List<JobQueueRow> queuesOf(@Param("names") String[] jobIds);

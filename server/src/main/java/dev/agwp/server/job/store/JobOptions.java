@@ -8,42 +8,35 @@ import dev.agwp.server.message.Job;
 import java.util.List;
 import java.util.Objects;
 
-/** What few jobs say of themselves, as the contract has it; null says nothing. One column, since each costs every claim and completion something. */
+/** What few jobs say of themselves, as the contract has it; null says nothing. They are stored as JSON. */
 @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record JobOptions(Integer retryDelaySeconds, Integer retryDelayMaxSeconds, String nonRetryableReasons, String deadLetterOf, String name,
     List<String> after, String onDependencyFailure, Integer retryJitterPercent, Integer timeoutSeconds, String rerunOf, String subject,
-    SequenceOptions sequence, Submission submission, String supersededBy, String policyBeforeWait, String type) {
+    SequenceOptions sequence, Submission submission, String supersededBy, String type) {
   private static final JobOptions NONE = ofDeadLetter(null, null, null);
 
   /** Null where it says none of this. */
-  public static JobOptions of(EnqueueJobRequest request, String parentId) {
+  public static JobOptions of(EnqueueJobRequest request, SequenceOptions sequence, String parentId) {
     boolean waits = request.getAfter() != null && !request.getAfter().isEmpty();
-    SequenceOptions sequence = SequenceOptions.of(request);
-    // A job waits for its predecessor in a sequence as for a dependency whose result does not matter.
-    String onFailure = waits ? Objects.toString(request.getOnDependencyFailure(), "cancel") : sequence == null ? null : "run";
+    String onFailure = waits ? Objects.toString(request.getOnDependencyFailure(), "cancel") : null;
     JobOptions options = new JobOptions(request.getRetryDelaySeconds(), request.getRetryDelayMaxSeconds(), request.getNonRetryableReasons(), null,
         request.getName(), waits ? request.getAfter() : null, onFailure, request.getRetryJitterPercent(), request.getTimeoutSeconds(), null,
-        request.getSubject(), sequence, Submission.of(request, parentId), null, null, request.getType());
+        request.getSubject(), sequence, Submission.of(request, parentId), null, request.getType());
     return options.equals(NONE) ? null : options;
   }
 
   public static JobOptions ofDeadLetter(String deadJobId, String subject, String type) {
-    return new JobOptions(null, null, null, deadJobId, null, null, null, null, null, null, subject, null, null, null, null, type);
+    return new JobOptions(null, null, null, deadJobId, null, null, null, null, null, null, subject, null, null, null, type);
   }
 
   JobOptions comingAfter(List<String> jobIds) {
     return new JobOptions(retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, deadLetterOf, name, jobIds, onDependencyFailure,
-        retryJitterPercent, timeoutSeconds, rerunOf, subject, sequence, submission, supersededBy, policyBeforeWait, type);
+        retryJitterPercent, timeoutSeconds, rerunOf, subject, sequence, submission, supersededBy, type);
   }
 
-  JobOptions asRerunOf(String originalId) {
-    return new JobOptions(retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, deadLetterOf, name, after, declaredPolicy(),
-        retryJitterPercent, timeoutSeconds, originalId, subject, sequence, null, null, null, type);
-  }
-
-  /** Waiting for children sets the stored policy to {@code run}, and keeps the producer's choice in {@code policyBeforeWait}. */
-  private String declaredPolicy() {
-    return policyBeforeWait == null ? onDependencyFailure : policyBeforeWait;
+  JobOptions asRerunOf(JobRow original) {
+    return new JobOptions(retryDelaySeconds, retryDelayMaxSeconds, nonRetryableReasons, deadLetterOf, name, after, onDependencyFailure,
+        retryJitterPercent, original.timeoutSeconds(), original.jobId(), subject, sequence, null, null, type);
   }
 
   static JobOptions read(String column) {
@@ -57,13 +50,12 @@ public record JobOptions(Integer retryDelaySeconds, Integer retryDelayMaxSeconds
         .retryJitterPercent(retryJitterPercent)
         .nonRetryableReasons(nonRetryableReasons)
         .deadLetterOf(deadLetterOf)
-        .timeoutSeconds(timeoutSeconds)
         .rerunOf(rerunOf)
         .subject(subject)
         .name(name)
         .type(type)
         .after(after)
-        .onDependencyFailure(after == null ? null : declaredPolicy())
+        .onDependencyFailure(after == null ? null : onDependencyFailure)
         .supersededBy(supersededBy);
     if (sequence != null) {
       sequence.addTo(job);

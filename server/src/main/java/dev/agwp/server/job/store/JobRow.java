@@ -1,5 +1,6 @@
 package dev.agwp.server.job.store;
 
+import dev.agwp.server.http.message.Json;
 import dev.agwp.server.http.message.JsonObject;
 import dev.agwp.server.http.message.Timestamps;
 import dev.agwp.server.message.Job;
@@ -14,8 +15,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * A row of the job table; the one place where it becomes a message.
+ * A job with its definition; the one place where it becomes a message.
  *
+ * @param expiredAttempt the fencing token of the expired claim that the latest claim replaced
  * @param measuredMs of a row that was just claimed since when it could have been; after a heartbeat what was left of the lease
  * @param options {@link JobOptions} as JSON; null for none
  * @param linked whether the job may wait for others, or others for it
@@ -25,12 +27,20 @@ public record JobRow(
     String jobId,
     String queue,
     String state,
-    String payload,
     int priority,
     long attempts,
+    long attemptsUsed,
     long maxAttempts,
+    Integer timeoutSeconds,
     String claimedBy,
     Long leaseExpiresAt,
+    String claimRequestId,
+    Integer claimPosition,
+    Long claimedAt,
+    Long expiredAttempt,
+    Long measuredMs,
+    Integer progress,
+    String statusMessage,
     long runAt,
     long createdAt,
     long updatedAt,
@@ -38,36 +48,48 @@ public record JobRow(
     String outcome,
     String summary,
     String result,
+    String logUrl,
+    String attestationDigest,
+    String attestationKeyId,
     String errorReason,
     String errorMessage,
     Long errorAt,
-    Integer progress,
-    String statusMessage,
     String uniqueKey,
-    String subjectDigest,
-    String attestationDigest,
-    String logUrl,
-    String claimRequestId,
-    Integer claimPosition,
-    String attestationKeyId,
     String concurrencyKey,
+    String subjectDigest,
     String traceparent,
-    Long claimedAt,
-    Long measuredMs,
+    boolean linked,
+    boolean inSequence,
+    String blockedBy,
     String labels,
     String options,
-    long attemptsUsed,
-    boolean linked) {
+    String payload) {
   /** In which claims take jobs. */
   public static final Comparator<JobRow> CLAIM_ORDER =
       Comparator.comparing(JobRow::priority).reversed().thenComparing(JobRow::runAt).thenComparing(JobRow::seq);
 
   /** @param row the {@code columns} of JobMapper.xml, which are in the order of this record */
   public JobRow(Columns row) throws SQLException {
-    this(row.int64(), row.text(), row.text(), row.text(), row.text(), row.int32(), row.int64(), row.int64(), row.text(), row.int64(), row.int64(),
-        row.int64(), row.int64(), row.int64(), row.text(), row.text(), row.text(), row.text(), row.text(), row.int64(), row.int32(),
-        row.text(), row.text(), row.text(), row.text(), row.text(), row.text(), row.int32(), row.text(), row.text(), row.text(),
-        row.int64(), row.int64(), row.text(), row.text(), row.int64(), row.bool());
+    this(row.count(), row.text(), row.text(), row.text(), row.int32(), row.count(), row.count(), row.count(), row.int32(), row.text(),
+        row.int64(), row.text(), row.int32(), row.int64(), row.int64(), row.int64(), row.int32(), row.text(), row.count(), row.count(),
+        row.count(), row.int64(), row.text(), row.text(), row.text(), row.text(), row.text(), row.text(), row.text(), row.text(), row.int64(),
+        row.text(), row.text(), row.text(), row.text(), row.bool(), row.bool(), row.text(), row.text(), row.text(), row.text());
+  }
+
+  /** The row of a job that has just been inserted, without reading its payload back. */
+  public static JobRow of(NewJob job, EnqueueMapper.Inserted row) {
+    boolean waits = !job.after().isEmpty();
+    boolean inSequence = job.sequence() != null;
+    String blockedBy = waits ? "after" : null;
+    String options = job.options() == null ? null : Json.write(job.options());
+    return new JobRow(row.seq(), job.jobId(), job.queue(), "queued", job.priority(), 0, 0, row.maxAttempts(), row.timeoutSeconds(), null,
+        null, null, null, null, null, null, null, null, row.runAt(), row.createdAt(), row.createdAt(), null, null, null, null, null, null, null,
+        null, null, null, job.uniqueKey(), job.concurrencyKey(), job.subjectDigest(), job.traceparent(), waits, inSequence, blockedBy,
+        job.labels(), options, job.payload());
+  }
+
+  public JobHeader header() {
+    return new JobHeader(seq, jobId, queue, state, outcome, attempts, runAt, updatedAt, linked, inSequence, blockedBy);
   }
 
   public Job toMessage() {
@@ -80,6 +102,7 @@ public record JobRow(
         .attempts(attempts)
         .attemptsUsed(attemptsUsed)
         .maxAttempts(maxAttempts)
+        .timeoutSeconds(timeoutSeconds)
         .claimedBy(claimedBy)
         .leaseExpiresAt(Timestamps.ofMillis(leaseExpiresAt))
         .runAt(Timestamps.ofMillis(runAt))
@@ -151,8 +174,7 @@ public record JobRow(
   }
 
   public boolean comesAfterOthers() {
-    JobOptions read = JobOptions.read(options);
-    return read.after() != null || read.policyBeforeWait() != null;
+    return linked && blockedBy != null || JobOptions.read(options).after() != null;
   }
 
   public boolean isQueued() {

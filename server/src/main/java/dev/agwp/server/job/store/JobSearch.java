@@ -35,18 +35,18 @@ public record JobSearch(
   /**
    * What is asked of one index.
    *
-   * @param by {@code queue}, {@code label}, {@code parent}, {@code rerun}, {@code worker}, {@code outcome}, {@code error_reason} or {@code text}
+   * @param by {@code queue}, {@code label}, {@code parent}, {@code rerun}, {@code halting}, {@code worker}, {@code outcome}, {@code error_reason} or {@code text}
    * @param value null for all queues
    */
   public record LookUp(String by, String value) {}
 
   /** The name, the keys, the end of the ID, the parent, the original and the type that a job must have. Each may be null. */
   public record Identifiers(String name, String uniqueKey, String concurrencyKey, String sequenceKey, String idSuffix, String parentId,
-      String nameContains, String rerunOf, Boolean isRerun, String type) {
+      String nameContains, String rerunOf, Boolean isRerun, String type, Boolean haltsSequence) {
     public static final Identifiers ANY = ofType(null);
 
     public static Identifiers ofType(String type) {
-      return new Identifiers(null, null, null, null, null, null, null, null, null, type);
+      return new Identifiers(null, null, null, null, null, null, null, null, null, type, null);
     }
   }
 
@@ -100,6 +100,9 @@ public record JobSearch(
     }
     if (identifiers.rerunOf() != null || Boolean.TRUE.equals(identifiers.isRerun())) {
       all.add(0, new LookUp("rerun", null));
+    }
+    if (Boolean.TRUE.equals(identifiers.haltsSequence())) {
+      all.add(0, new LookUp("halting", null));
     }
     if (jobs.hasSearchIndexes()) {
       String longEnough = byText && text != null && text.codePointCount(0, text.length()) >= TRIGRAM ? text : null;

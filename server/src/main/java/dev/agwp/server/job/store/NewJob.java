@@ -1,12 +1,11 @@
 package dev.agwp.server.job.store;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.impl.TimeBasedEpochGenerator;
 import dev.agwp.server.caller.Caller;
 import java.util.List;
 
-/** What {@link JobMapper#enqueue} stores; a null {@code runAt} is now by the database's clock, a null {@code maxAttempts} that of the queue. */
+/** A job to enqueue. A null {@code runAt} is now by the database's clock, a null {@code maxAttempts} that of the queue. */
 public record NewJob(
     String jobId,
     String queue,
@@ -14,13 +13,17 @@ public record NewJob(
     int priority,
     Long runAt,
     Long maxAttempts,
+    int defaultMaxAttempts,
     String uniqueKey,
     String subjectDigest,
     String concurrencyKey,
     String traceparent,
     String labels,
     JobOptions options,
-    @JsonIgnore Caller caller) implements JobCall {
+    Caller caller) implements JobCall {
+  public static final int DEFAULT_MAX_ATTEMPTS = 5;
+  /** With the default backoff, the delays between these attempts add up to between 64 and 128 minutes. */
+  public static final int DEFAULT_MAX_ATTEMPTS_IN_ORDER = 14;
   /** No label has it. */
   public static final String BETWEEN_LABELS = ",";
   private static final TimeBasedEpochGenerator IDS = Generators.timeBasedEpochGenerator();
@@ -32,9 +35,10 @@ public record NewJob(
 
   /** A copy of a job that is due immediately. The copy joins the caller's trace, if there is one. */
   public static NewJob rerunOf(JobRow original, Caller caller) {
-    return new NewJob(newId(), original.queue(), original.payload(), original.priority(), null, original.maxAttempts(), original.uniqueKey(),
-        original.subjectDigest(), original.concurrencyKey(), caller.traceparent() == null ? original.traceparent() : caller.traceparent(),
-        original.labels(), JobOptions.read(original.options()).asRerunOf(original.jobId()), caller);
+    return new NewJob(newId(), original.queue(), original.payload(), original.priority(), null, original.maxAttempts(), DEFAULT_MAX_ATTEMPTS,
+        original.uniqueKey(), original.subjectDigest(), original.concurrencyKey(),
+        caller.traceparent() == null ? original.traceparent() : caller.traceparent(),
+        original.labels(), JobOptions.read(original.options()).asRerunOf(original), caller);
   }
 
   /** Null for none. */
@@ -61,19 +65,19 @@ public record NewJob(
     return options == null || options.submission() == null ? Submission.NONE : options.submission();
   }
 
-  /** Whether enqueueing can return an existing job, so that the ID is not known in advance. */
-  public boolean mayExist() {
-    return uniqueKey != null || submission().requestId() != null;
+  /** The job of which this is a copy, or null. */
+  public String rerunOf() {
+    return options == null ? null : options.rerunOf();
   }
 
-  /** Whether one INSERT stores the job, so that it can share a transaction with other calls. */
+  /** Whether storing the job needs no lock and cannot be rejected, so that it can share a transaction with other calls. */
   public boolean needsOnlyAnInsert() {
     return after().isEmpty() && sequence() == null && submission().requestId() == null && submission().startBy() == null;
   }
 
   public NewJob comingAfter(List<String> jobIds) {
-    return jobIds.isEmpty() ? this : new NewJob(jobId, queue, payload, priority, runAt, maxAttempts, uniqueKey, subjectDigest, concurrencyKey,
-        traceparent, labels, options.comingAfter(jobIds), caller);
+    return jobIds.isEmpty() ? this : new NewJob(jobId, queue, payload, priority, runAt, maxAttempts, defaultMaxAttempts, uniqueKey, subjectDigest,
+        concurrencyKey, traceparent, labels, options.comingAfter(jobIds), caller);
   }
 
   /** False for the job that had its unique key. */

@@ -9,14 +9,22 @@ import dev.agwp.server.message.Job;
 import dev.agwp.server.message.SequenceMode;
 import jakarta.annotation.Nullable;
 
-/** The member {@code sequence} of a job's options. Triggers read its {@code key}. */
+/**
+ * The member {@code sequence} of a job's options.
+ *
+ * @param haltOnFailure absent from jobs that were stored before release 2.0.0, which do not halt
+ */
 @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
-public record SequenceOptions(String key, String mode, @Nullable Long version, @Nullable Integer maxDelaySeconds) {
+public record SequenceOptions(String key, String mode, @Nullable Long version, @Nullable Integer maxDelaySeconds, boolean haltOnFailure) {
+
+  /** Returns null if the request has no sequence. */
   @Nullable
-  static SequenceOptions of(EnqueueJobRequest request) {
-    return request.getSequenceKey() == null ? null
-        : new SequenceOptions(request.getSequenceKey(), requireNonNullElse(request.getSequenceMode(), SequenceMode.WAIT).toString(),
-            request.getSequenceVersion(), request.getMaxDelaySeconds());
+  public static SequenceOptions of(EnqueueJobRequest request, boolean haltByDefault) {
+    SequenceMode mode = requireNonNullElse(request.getSequenceMode(), SequenceMode.WAIT);
+    return request.getSequenceKey() == null
+        ? null
+        : new SequenceOptions(request.getSequenceKey(), mode.toString(), request.getSequenceVersion(), request.getMaxDelaySeconds(),
+            mode == SequenceMode.WAIT && requireNonNullElse(request.getHaltOnFailure(), haltByDefault));
   }
 
   public boolean hasMode(SequenceMode other) {
@@ -24,6 +32,7 @@ public record SequenceOptions(String key, String mode, @Nullable Long version, @
   }
 
   void addTo(Job job) {
-    job.sequenceKey(key).sequenceMode(mode).sequenceVersion(version).maxDelaySeconds(maxDelaySeconds);
+    job.sequenceKey(key).sequenceMode(mode).sequenceVersion(version).maxDelaySeconds(maxDelaySeconds)
+        .haltOnFailure(hasMode(SequenceMode.WAIT) ? haltOnFailure : null);
   }
 }

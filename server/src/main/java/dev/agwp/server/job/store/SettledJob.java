@@ -1,5 +1,8 @@
 package dev.agwp.server.job.store;
 
+import dev.agwp.server.storage.Columns;
+import java.sql.SQLException;
+
 /**
  * What {@link DueJobMapper#settleDue} did to one job that was due.
  *
@@ -7,8 +10,11 @@ package dev.agwp.server.job.store;
  * @param settledAt milliseconds since 1970 by the database's clock
  * @param timeoutAt when the attempt of a claimed job times out; null without a timeout
  */
-public record SettledJob(String jobId, String queue, String state, boolean claimable, long attempts, String claimedBy, long settledAt,
-    Long timeoutAt) {
+public record SettledJob(JobHeader job, boolean claimable, String claimedBy, long settledAt, Long timeoutAt) {
+  public SettledJob(Columns row) throws SQLException {
+    this(new JobHeader(row), row.bool(), row.text(), row.count(), row.int64());
+  }
+
   /** The attempt has exceeded its timeout, and is still to be ended. */
   public boolean timedOut() {
     return timeoutAt != null && timeoutAt <= settledAt;
@@ -16,11 +22,11 @@ public record SettledJob(String jobId, String queue, String state, boolean claim
 
   /** The lease of the claim ran out: the job is claimable again or ended dead. */
   public boolean leaseExpired() {
-    return claimedBy != null && !timedOut() && (state.equals("dead") || state.equals("claimed") && claimable);
+    return claimedBy != null && !timedOut() && (job.is("dead") || job.is("claimed") && claimable);
   }
 
   /** It waited to be claimed, and no number is left for a claim. */
   public boolean cannotBeClaimed() {
-    return claimedBy == null && state.equals("dead");
+    return claimedBy == null && job.is("dead");
   }
 }

@@ -17,7 +17,6 @@ import dev.agwp.server.job.store.NewJob;
 import dev.agwp.server.job.store.OfHolder;
 import dev.agwp.server.job.store.Release;
 import dev.agwp.server.job.store.ReuseMapper;
-import dev.agwp.server.job.store.SettledJob;
 import dev.agwp.server.job.write.WriteResult.Applied;
 import dev.agwp.server.job.write.WriteResult.Rejected;
 import dev.agwp.server.job.write.WriteResult.RetryAlone;
@@ -69,16 +68,14 @@ public final class BatchWriter {
   private final Database database;
   private final JobWrites writes;
   private final Claimer claimer;
-  private final DueJobs dueJobs;
   private final DistributionSummary batchSize;
   private final Lane first = new Lane();
   private final Lane second = new Lane();
 
-  public BatchWriter(Database database, JobWrites writes, Claimer claimer, DueJobs dueJobs, MeterRegistry metrics) {
+  public BatchWriter(Database database, JobWrites writes, Claimer claimer, MeterRegistry metrics) {
     this.database = database;
     this.writes = writes;
     this.claimer = claimer;
-    this.dueJobs = dueJobs;
     Gauge.builder("agwp.calls.waiting", () -> first.calls.waiting() + second.calls.waiting())
         .description("Calls waiting to be written")
         .register(metrics);
@@ -131,11 +128,11 @@ public final class BatchWriter {
   /** Writes exactly these calls as one batch, whatever their size, and returns their results in order. */
   public List<WriteResult> commit(Deadline deadline, List<? extends JobCall> calls) {
     AtomicBoolean writing = new AtomicBoolean();
-    Batch batch;
+    List<WriteResult> results;
     try {
-      batch = database.inSharedTransaction(deadline, tx -> {
+      results = database.inSharedTransaction(deadline, tx -> {
         writing.set(true);
-        Batch written = write(tx, calls);
+        List<WriteResult> written = write(tx, calls);
         writing.set(false);
         return written;
       });
@@ -147,8 +144,7 @@ public final class BatchWriter {
       return Collections.nCopies(calls.size(), RETRY_ALONE);
     }
     batchSize.record(calls.size());
-    dueJobs.announce(batch.settled());
-    return batch.results();
+    return results;
   }
 
   /**
@@ -157,19 +153,14 @@ public final class BatchWriter {
    * @param onMiss decides the result, in the same transaction, if the call changes no row
    */
   public WriteResult commitAlone(Deadline deadline, OfHolder call, Function<Transaction, WriteResult> onMiss) {
-    Batch batch = database.inTransaction(deadline, tx -> {
+    return database.inTransaction(deadline, tx -> {
       HolderMapper.of(tx).awaitHeld(call.jobId(), call.call().holder().name());
-      Batch written = write(tx, List.of(call));
-      return written.results().get(0) instanceof Applied ? written : new Batch(List.of(onMiss.apply(tx)), List.of());
+      WriteResult result = write(tx, List.of(call)).get(0);
+      return result instanceof Applied ? result : onMiss.apply(tx);
     });
-    dueJobs.announce(batch.settled());
-    return batch.results().get(0);
   }
 
-  /** One result per call, and the due jobs that the batch's claims settled. */
-  private record Batch(List<WriteResult> results, List<SettledJob> settled) {}
-
-  private Batch write(Transaction tx, List<? extends JobCall> calls) {
+  private List<WriteResult> write(Transaction tx, List<? extends JobCall> calls) {
     IdentityHashMap<JobCall, List<JobRow>> jobs = new IdentityHashMap<>();
     HolderMapper mapper = HolderMapper.of(tx);
     update(tx, only(Completion.class, calls), completions -> complete(tx, completions), jobs);
@@ -179,11 +170,12 @@ public final class BatchWriter {
     // Sorted, so that transactions that insert the same unique keys cannot deadlock.
     List<NewJob> newJobs = only(NewJob.class, calls).stream().sorted(comparing(job -> String.valueOf(job.subject()))).toList();
     if (!newJobs.isEmpty()) {
-      writes.enqueue(tx, newJobs).forEach((job, row) -> jobs.put(job, List.of(row)));
+      Map<String, JobRow> stored = writes.enqueue(tx, EnqueueCall.of(newJobs));
+      newJobs.stream().filter(job -> stored.containsKey(job.jobId())).forEach(job -> jobs.put(job, List.of(stored.get(job.jobId()))));
     }
     // Claims come last, so that they see the jobs that this batch made claimable.
-    List<SettledJob> settled = claim(tx, calls, jobs);
-    return new Batch(calls.stream().map(call -> jobs.containsKey(call) ? new Applied(jobs.get(call)) : RETRY_ALONE).toList(), settled);
+    claim(tx, calls, jobs);
+    return calls.stream().map(call -> jobs.containsKey(call) ? new Applied(jobs.get(call)) : RETRY_ALONE).toList();
   }
 
   private <C extends OfHolder> void update(
@@ -238,18 +230,17 @@ public final class BatchWriter {
   }
 
   /** Runs the batch's claims, and the {@code claim_next} of each applied holder call. */
-  private List<SettledJob> claim(Transaction tx, List<? extends JobCall> calls, IdentityHashMap<JobCall, List<JobRow>> jobs) {
+  private void claim(Transaction tx, List<? extends JobCall> calls, IdentityHashMap<JobCall, List<JobRow>> jobs) {
     List<OfHolder> withNext = only(OfHolder.class, calls).stream().filter(call -> call.next() != null && jobs.containsKey(call)).toList();
     List<Claiming> claims = concat(only(Claiming.class, calls), withNext.stream().map(OfHolder::next).toList());
     if (claims.isEmpty()) {
-      return List.of();
+      return;
     }
-    Claimer.Result claimed = claimer.claim(tx, claims);
+    List<List<JobRow>> claimed = claimer.claim(tx, claims);
     for (int i = 0; i < claims.size(); i++) {
-      jobs.put(claims.get(i), claimed.jobs().get(i));
+      jobs.put(claims.get(i), claimed.get(i));
     }
     withNext.forEach(call -> jobs.merge(call, jobs.get(call.next()), BatchWriter::concat));
-    return claimed.settled();
   }
 
   private static <T> List<T> concat(List<T> head, List<T> tail) {

@@ -27,11 +27,14 @@ public interface BookmarkMapper {
   /** Has late jobs noted. */
   void watch(@Param("untilMs") long untilMs);
 
+  /** Records those of the jobs that are claimable, if any server is watching. */
+  void addLateJobs(@Param("ids") Long[] seqs);
+
   /** For each, in their order, the place of its first job, or the {@code run_at} of {@code atMost} where that comes before. */
   List<Bookmark> bookmarks(@Param("stretches") List<Stretch> ofOnePriorityEach, @Param("atMost") long atMost, @Param("sinceMs") long sinceMs,
       @Param("untilMs") long untilMs);
 
-  /** The first {@code due_at} from one time on, or the other time where that is less. */
+  /** The first {@code recheck_at} from one time on, or the other time where that is less. */
   long firstDueAt(@Param("atLeast") long atLeast, @Param("atMost") long atMost);
 
   /** Removes notes and watches from before then; how many notes. */

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toList;
 
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.caller.NamePatterns;
+import dev.agwp.server.job.store.JobHeader;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobOptions;
 import dev.agwp.server.job.store.JobRow;
@@ -13,8 +14,6 @@ import dev.agwp.server.job.store.NewJob;
 import dev.agwp.server.queue.QueueMapper;
 import dev.agwp.server.queue.QueueRow;
 import dev.agwp.server.storage.Transaction;
-import dev.agwp.spec.audit.Event;
-import dev.agwp.spec.audit.Event.Field;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -30,9 +29,8 @@ final class DeadLetters {
   private DeadLetters() {}
 
   /** Hands them on a few at a time: a thousand jobs can die at once, and each letter has the payload of its job. */
-  static void write(Transaction tx, List<Event> events, Consumer<List<NewJob>> enqueue) {
-    events.stream().filter(event -> "dead".equals(event.text(Field.OUTCOME)))
-        .collect(groupingBy(event -> event.text(Field.QUEUE), TreeMap::new, mapping(event -> event.text(Field.JOB_ID), toList())))
+  static void write(Transaction tx, List<JobHeader> dead, Consumer<List<NewJob>> enqueue) {
+    dead.stream().collect(groupingBy(JobHeader::queue, TreeMap::new, mapping(JobHeader::jobId, toList())))
         .forEach((name, jobIds) -> {
           QueueRow queue = QueueMapper.of(tx).find(name);
           if (queue != null && queue.deadLetterQueue() != null) {
@@ -50,7 +48,7 @@ final class DeadLetters {
 
   /** Without its keys, which would meet those of other queues there. */
   private static NewJob letter(JobRow dead, String queue) {
-    return new NewJob(NewJob.newId(), queue, dead.payload(), dead.priority(), null, null, null, dead.subjectDigest(), null, dead.traceparent(),
-        dead.labels(), JobOptions.ofDeadLetter(dead.jobId(), dead.subject(), dead.type()), NOBODY);
+    return new NewJob(NewJob.newId(), queue, dead.payload(), dead.priority(), null, null, NewJob.DEFAULT_MAX_ATTEMPTS, null, dead.subjectDigest(),
+        null, dead.traceparent(), dead.labels(), JobOptions.ofDeadLetter(dead.jobId(), dead.subject(), dead.type()), NOBODY);
   }
 }

@@ -1,13 +1,9 @@
 package dev.agwp.server.job.write;
 
 import dev.agwp.server.background.Background;
-import dev.agwp.server.job.store.SettledJob;
 import dev.agwp.server.problem.ApiException;
-import dev.agwp.server.queue.QueueSignals;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.RepeatedFailure;
-import io.micrometer.core.instrument.Counter;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -28,27 +24,24 @@ public final class DueJobs implements AutoCloseable {
   private final Database database;
   private final RepeatedFailure failure = new RepeatedFailure(DueJobs.class, "poll for due jobs");
   private final JobWrites writes;
-  private final QueueSignals signals;
-  private final Counter expiredLeases;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition sooner = lock.newCondition();
   private final Thread thread = Background.loop("agwp-due-jobs", this::watch);
   private long wakeAtNanos;
   private boolean stopping;
 
-  public DueJobs(Database database, JobWrites writes, QueueSignals signals, Counter expiredLeases) {
+  public DueJobs(Database database, JobWrites writes) {
     this.database = database;
     this.writes = writes;
-    this.signals = signals;
-    this.expiredLeases = expiredLeases;
   }
 
   public void start() {
+    writes.wakeups().onDelayed(this::mayBeDueIn);
     thread.start();
   }
 
   /** Says that this server wrote a row that is due in so many milliseconds. */
-  public void mayBeDueIn(long ms) {
+  private void mayBeDueIn(long ms) {
     if (ms <= 0 || ms >= LOOK_EVERY_MS) {
       return;
     }
@@ -64,16 +57,10 @@ public final class DueJobs implements AutoCloseable {
     }
   }
 
-  /** Tells those who wait what was settled; called after the commit. */
-  public void announce(List<SettledJob> settled) {
-    expiredLeases.increment(settled.stream().filter(SettledJob::leaseExpired).count());
-    settled.stream().filter(SettledJob::claimable).map(SettledJob::queue).distinct().forEach(signals::mayBeClaimable);
-  }
-
   private void watch() {
     while (waitUntilDue()) {
       try {
-        wakeIn(look(writes.duePortions()));
+        wakeIn(look(writes.due().portions()));
       } catch (ApiException | PersistenceException databaseFailed) {
         failure.log(databaseFailed);
         wakeIn(LOOK_EVERY_MS);
@@ -84,13 +71,11 @@ public final class DueJobs implements AutoCloseable {
   /** @return in how many milliseconds to look again */
   long look(DuePortions portions) {
     int most = portions.ofWatch();
-    List<SettledJob> settled = database.inTransaction(tx -> writes.settle(tx, most));
-    announce(settled);
-    if (settled.size() == most) {
+    if (database.inTransaction(tx -> writes.due().settle(tx, most)) == most) {
       portions.passed(most);
       return LOOK_AGAIN_MS;
     }
-    long dueInMs = Objects.requireNonNullElse(database.read(writes::millisUntilDue), LOOK_EVERY_MS);
+    long dueInMs = Objects.requireNonNullElse(database.read(writes.due()::millisUntilDue), LOOK_EVERY_MS);
     if (dueInMs > 0) {
       portions.nothingIsDue();
     } else {

@@ -2,11 +2,13 @@ package dev.agwp.server.job.write;
 
 import dev.agwp.attestation.Sha256;
 import dev.agwp.server.caller.Caller;
+import dev.agwp.server.job.store.Cancellation;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.Completion;
 import dev.agwp.server.job.store.Failure;
 import dev.agwp.server.job.store.Holder;
 import dev.agwp.server.job.store.HolderCall;
+import dev.agwp.server.job.store.JobHeader;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.NewJob;
 import dev.agwp.server.job.store.OfHolder;
@@ -24,18 +26,18 @@ public final class JobEvents {
 
   public static Event enqueued(NewJob call, JobRow job) {
     String subject = call.options() == null ? null : call.options().subject();
-    return byCaller(EventKind.JOB_ENQUEUED, call.caller(), job)
+    return byCaller(EventKind.JOB_ENQUEUED, call.caller(), job.header())
         .with(Field.DETAIL, subject == null ? null : "subject=" + subject)
         .with(Field.SUBJECT_DIGEST, job.subjectDigest())
         .with(Field.PAYLOAD_DIGEST, digest(call.payload()));
   }
 
-  static Event claimed(Claiming call, JobRow job) {
+  static Event claimed(Claiming call, JobHeader job) {
     return byHolder(EventKind.JOB_CLAIMED, call.holder(), call.httpRequestId(), job);
   }
 
   /** @param job as the call has left it */
-  public static Event applied(OfHolder call, JobRow job) {
+  public static Event applied(OfHolder call, JobHeader job) {
     if (call instanceof Completion completion) {
       return ofCall(EventKind.JOB_COMPLETED, call, job)
           .with(Field.OUTCOME, completion.outcome())
@@ -49,20 +51,19 @@ public final class JobEvents {
     return ofCall(call instanceof Release ? EventKind.JOB_RELEASED : EventKind.JOB_HEARTBEAT, call, job);
   }
 
-  public static Event cancelled(Caller caller, JobRow job) {
-    return byCaller(EventKind.JOB_CANCELLED, caller, job);
+  static Event cancelled(Cancellation why, JobHeader job) {
+    Caller caller = why.caller();
+    return (caller == null ? ofJob(EventKind.JOB_CANCELLED, null, null, job) : byCaller(EventKind.JOB_CANCELLED, caller, job))
+        .with(Field.REASON, why.reason())
+        .with(Field.DETAIL, why.successorId() == null ? null : "superseded_by=" + why.successorId());
   }
 
-  public static Event superseded(Caller caller, JobRow job, String successorId) {
-    return cancelled(caller, job).with(Field.REASON, "superseded").with(Field.DETAIL, "superseded_by=" + successorId);
-  }
-
-  public static Event notStarted(JobRow job) {
-    return ofJob(EventKind.JOB_FAILED, null, null, job).with(Field.REASON, job.errorReason());
+  static Event notStarted(JobHeader job) {
+    return ofJob(EventKind.JOB_FAILED, null, null, job).with(Field.REASON, "not_started");
   }
 
   /** The event of a step. The value may be null. */
-  public static Event stepSaved(HolderCall call, JobRow job, String value, String detail, long atMs) {
+  public static Event stepSaved(HolderCall call, JobHeader job, String value, String detail, long atMs) {
     return Event.of(EventKind.JOB_STEP_SAVED, atMs)
         .with(Field.PRINCIPAL, call.holder().principal())
         .with(Field.WORKER, call.holder().worker())
@@ -75,41 +76,28 @@ public final class JobEvents {
         .with(Field.REQUEST_ID, call.requestId());
   }
 
-  public static Event parentCancelled(JobRow job) {
-    return ofJob(EventKind.JOB_CANCELLED, null, null, job).with(Field.REASON, job.errorReason());
-  }
-
-  public static Event dependencyFailed(JobRow job) {
-    return ofJob(EventKind.JOB_CANCELLED, null, null, job).with(Field.REASON, job.errorReason());
-  }
-
-  public static Event retried(Caller caller, JobRow job) {
+  public static Event retried(Caller caller, JobHeader job) {
     return byCaller(EventKind.JOB_RETRIED, caller, job);
   }
 
-  /** The event of a cancelled job that is queued again because a dependency is rerun. */
-  public static Event requeued(Caller caller, String jobId, String queue, long attempts, long atMs) {
-    return Event.of(EventKind.JOB_RETRIED, atMs)
-        .with(Field.PRINCIPAL, caller.principal())
-        .with(Field.QUEUE, queue)
-        .with(Field.JOB_ID, jobId)
-        .with(Field.ATTEMPTS, attempts)
-        .with(Field.OUTCOME, "queued")
-        .with(Field.REQUEST_ID, caller.requestId());
+  /** The event of a halting job that an operator has skipped. The job does not change, so the time is given. */
+  public static Event skipped(Caller caller, JobHeader job, long atMs) {
+    return ofJob(EventKind.JOB_SKIPPED, caller.principal(), caller.requestId(), job, atMs);
   }
 
   /** Of a claim that an operator has ended. */
-  public static Event takenBack(Caller caller, JobRow job) {
+  public static Event takenBack(Caller caller, JobHeader job) {
     return byCaller(EventKind.JOB_RELEASED, caller, job);
   }
 
-  public static Event moved(Caller caller, JobRow job) {
+  public static Event moved(Caller caller, JobHeader job) {
     return byCaller(EventKind.JOB_MOVED, caller, job);
   }
 
-  static Event leaseExpired(SettledJob job, String state) {
-    Holder holder = Holder.parse(job.claimedBy());
-    return Event.of(EventKind.JOB_LEASE_EXPIRED, job.settledAt())
+  static Event leaseExpired(SettledJob settled, String state) {
+    Holder holder = Holder.parse(settled.claimedBy());
+    JobHeader job = settled.job();
+    return Event.of(EventKind.JOB_LEASE_EXPIRED, settled.settledAt())
         .with(Field.PRINCIPAL, holder.principal())
         .with(Field.WORKER, holder.worker())
         .with(Field.QUEUE, job.queue())
@@ -118,13 +106,8 @@ public final class JobEvents {
         .with(Field.OUTCOME, state);
   }
 
-  static Event cannotBeClaimed(SettledJob job) {
-    return Event.of(EventKind.JOB_FAILED, job.settledAt())
-        .with(Field.QUEUE, job.queue())
-        .with(Field.JOB_ID, job.jobId())
-        .with(Field.ATTEMPTS, job.attempts())
-        .with(Field.OUTCOME, job.state())
-        .with(Field.REASON, "no_claims_left");
+  static Event cannotBeClaimed(JobHeader job) {
+    return ofJob(EventKind.JOB_FAILED, null, null, job).with(Field.REASON, "no_claims_left");
   }
 
   /**
@@ -147,20 +130,24 @@ public final class JobEvents {
         .with(Field.REQUEST_ID, call.requestId());
   }
 
-  private static Event ofCall(EventKind kind, OfHolder call, JobRow job) {
+  private static Event ofCall(EventKind kind, OfHolder call, JobHeader job) {
     return byHolder(kind, call.call().holder(), call.call().requestId(), job);
   }
 
-  private static Event byHolder(EventKind kind, Holder holder, String requestId, JobRow job) {
+  private static Event byHolder(EventKind kind, Holder holder, String requestId, JobHeader job) {
     return ofJob(kind, holder.principal(), requestId, job).with(Field.WORKER, holder.worker());
   }
 
-  private static Event byCaller(EventKind kind, Caller caller, JobRow job) {
+  private static Event byCaller(EventKind kind, Caller caller, JobHeader job) {
     return ofJob(kind, caller.principal(), caller.requestId(), job);
   }
 
-  private static Event ofJob(EventKind kind, String principal, String requestId, JobRow job) {
-    return Event.of(kind, job.updatedAt())
+  private static Event ofJob(EventKind kind, String principal, String requestId, JobHeader job) {
+    return ofJob(kind, principal, requestId, job, job.updatedAt());
+  }
+
+  private static Event ofJob(EventKind kind, String principal, String requestId, JobHeader job, long atMs) {
+    return Event.of(kind, atMs)
         .with(Field.PRINCIPAL, principal)
         .with(Field.QUEUE, job.queue())
         .with(Field.JOB_ID, job.jobId())

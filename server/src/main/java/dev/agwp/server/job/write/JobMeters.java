@@ -29,11 +29,13 @@ public final class JobMeters {
 
   private final MeterRegistry metrics;
   private final QueueActivity activity;
+  private final Counter expiredLeases;
   private final Map<String, OfQueue> queues = new ConcurrentHashMap<>();
 
   public JobMeters(MeterRegistry metrics, QueueActivity activity) {
     this.metrics = metrics;
     this.activity = activity;
+    expiredLeases = Counter.builder("agwp.leases.expired").description("Expired leases that this server detected").register(metrics);
   }
 
   private record OfQueue(Timer waited, Timer held, Timer leaseLeft, Counter passed, Counter failed, Counter died) {}
@@ -54,6 +56,10 @@ public final class JobMeters {
         record(queue.held(), job.finishedAt() - job.claimedAt());
       }
     }
+  }
+
+  void leasesExpired(int leases) {
+    expiredLeases.increment(leases);
   }
 
   void died(String queue) {

@@ -21,8 +21,8 @@ final class Watch {
   static final long LASTS_MS = 120_000;
   /** By so much the clock may be set back while bookmarks are kept. */
   static final long SET_BACK_MS_MAX = 100;
-  /** More than the trigger {@code job_late} lets pass without a note. */
-  private static final long MARGIN_MS = 110;
+  /** More than {@link LateJobs} lets pass without a note. */
+  private static final long MARGIN_MS = LateJobs.LATE_MS + 10;
   private static final long UNKNOWN = Long.MIN_VALUE;
 
   private final Database database;

@@ -74,9 +74,6 @@ final class Integrate {
     if (decided.refusal() != null) {
       throw decided.refusal();
     }
-    if (job != null && decided.integrated().stored()) {
-      enqueue.announce(job);
-    }
     return decided.integrated();
   }
 

@@ -64,7 +64,9 @@
   <select id="jobs" resultType="dev.agwp.server.gate.resource.GateMapper$LabelledJob">
     with labelled as materialized (
       select seq,
-             (select options->>'name' from job where job.seq = job_label.seq and options->>'subject' = 'gitCommit:' || #{commit}) as name,
+             (select options->>'name'
+                from job_definition
+               where job_definition.seq = job_label.seq and options->>'subject' = 'gitCommit:' || #{commit}) as name,
              (select queue from job where job.seq = job_label.seq) as queue
         from job_label
        where label = #{label}
@@ -88,7 +90,7 @@
   <select id="stillReusable" resultType="string">
     select job_id
       from job
-     where job_id <include refid="dialect.is_among_names"/>
+     where <include refid="dev.agwp.server.job.store.JobMapper.has_any_id"/>
        and (select <include refid="dev.agwp.server.job.store.ReuseMapper.is_intact"/> from reusable_result where reusable_result.seq = job.seq)
      order by job_id
   </select>
@@ -98,7 +100,7 @@
       select value->>'check_name' as check_name, value->>'job_id' as job_id,
              (select seq
                 from reusable_result
-               where seq = (select seq from job where job_id = value->>'job_id')
+               where seq = (select seq from job_definition where job_id = value->>'job_id')
                  and queue || ' ' || input_digest = (value->>'queue') || ' ' || (value->>'input_digest')
                  and <include refid="dev.agwp.server.job.store.ReuseMapper.is_intact"/>) as job_seq
         from <include refid="dialect.rows"/>
@@ -113,7 +115,7 @@
   <select id="attemptError" resultType="string">
     select error_reason
       from job_attempt_error
-     where seq = (select seq from job where job_id = #{jobId})
+     where seq = (select seq from job_definition where job_id = #{jobId})
        and attempt = #{attempt}
   </select>
 

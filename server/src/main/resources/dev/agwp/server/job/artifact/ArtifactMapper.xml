@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
-<!-- Artifacts. Only the latest attempt of a job is visible. A trigger on job deletes the rows of both tables. -->
+<!-- Artifacts. Only the latest attempt of a job is visible. -->
 <mapper namespace="dev.agwp.server.job.artifact.ArtifactMapper">
 
   <select id="isHeld" resultType="boolean">
@@ -10,7 +10,8 @@
 
   <sql id="files_of_latest_attempt">
     with latest as materialized (
-      select job_id, options->>'name' as job_name, <include refid="dev.agwp.server.job.log.LogMapper.latest_attempt"/> as attempt
+      select job_id, <include refid="dev.agwp.server.job.store.JobMapper.options"/>->>'name' as job_name,
+             <include refid="dev.agwp.server.job.log.LogMapper.latest_attempt"/> as attempt
         from job
        where seq = #{jobSeq}
     )
@@ -40,14 +41,13 @@
 
   <!-- The edges exist only for dependencies whose queues the producer could access. -->
   <select id="passedDependencies" resultType="dev.agwp.server.job.artifact.ArtifactMapper$Dependency">
-    select after_id as job_id, (select seq from job where job.job_id = after_id) as job_seq
+    select after_id as job_id, (select seq from job_definition where job_definition.job_id = after_id) as job_seq
       from job_dependency
      where job_id = #{jobId}
        and after_id >= #{fromId}
-       and (select <include refid="dev.agwp.server.job.graph.DependencyMapper.has_dependencies"/> from job where job.job_id = #{jobId})
        and (select outcome = 'passed' and (select true from job_artifact where job_artifact.seq = job.seq limit 1)
               from job
-             where job.job_id = after_id)
+             where seq = (select seq from job_definition where job_definition.job_id = after_id))
      order by after_id
      limit #{maxRows}
   </select>

@@ -2,33 +2,58 @@
 <!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
 <mapper namespace="dev.agwp.server.job.graph.DependencyMapper">
 
-  <!--
-    Locks them too: each ends either before the statement add reads it, or after, when its trigger finds what was added (ADR-0050). In the order of
-    lockFound; without the sum the database would walk all jobs to have it.
-  -->
+  <!-- Locks the jobs too, so each finishes either before the statement add reads it, or after the edge is visible (ADR-0050). -->
   <select id="link" resultType="dev.agwp.server.job.store.JobQueueRow" affectData="true" flushCache="true">
     with locked as materialized (
       select seq as locked_seq
         from job
-       where job_id <include refid="dialect.is_among_names"/>
+       where <include refid="dev.agwp.server.job.store.JobMapper.has_any_id"/>
        order by seq + 0 desc
       <include refid="dialect.lock_row"/>
     )
-    update job
-       set linked = true
-      from locked
-     where seq = locked_seq
+    update job set linked = true from locked where seq = locked_seq
     returning job_id, queue
   </select>
 
   <insert id="add">
     with edge as materialized (
       select value->>'job_id' as job_id, value->>'after_id' as after_id,
-             (select coalesce(outcome, state) from job where job_id = value->>'after_id' and finished_at is not null) as ended_as
+             (select coalesce(outcome, state)
+                from job
+               where seq = (select seq from job_definition where job_id = value->>'after_id') and finished_at is not null) as ended_as
         from <include refid="dialect.rows"/>
     )
     insert into job_dependency (job_id, after_id, ended_as, unsettled)
     select job_id, after_id, ended_as, ended_as is not null from edge
+  </insert>
+
+  <update id="setResult">
+    update job_dependency set ended_as = #{endedAs}, unsettled = true where after_id <include refid="dialect.is_among_names"/>
+  </update>
+
+  <update id="clearResults">
+    update job_dependency set ended_as = null, unsettled = false where after_id <include refid="dialect.is_among_names"/>
+  </update>
+
+  <!-- A parent resumes whatever the results of its children are. -->
+  <sql id="policy">
+    case when blocked_by = 'children' then 'run' else <include refid="dev.agwp.server.job.store.JobMapper.options"/>->>'on_dependency_failure' end
+  </sql>
+
+  <sql id="is_dependent_of_edge">seq = (select seq from job_definition where job_definition.job_id = job_dependency.job_id)</sql>
+
+  <!-- Locks all edges of the jobs, so a dependency that finishes concurrently waits for this transaction. -->
+  <update id="recheckAfterRetry">
+    update job_dependency
+       set unsettled = ended_as is not null
+                       and (ended_as = 'passed' or (select <include refid="policy"/> from job where <include refid="is_dependent_of_edge"/>) = 'run')
+     where job_id <include refid="dialect.is_among_names"/>
+  </update>
+
+  <insert id="addOrphans">
+    insert into orphaned_child (child_id, parent_id)
+    select after_id, job_id from job_dependency where job_id <include refid="dialect.is_among_names"/> and ended_as is null
+        on conflict do nothing
   </insert>
 
   <select id="anyUnsettled" resultType="boolean">
@@ -48,18 +73,7 @@
     delete from orphaned_child
      where <include refid="is_next_orphan"/>
     returning child_id, parent_id,
-              coalesce((select <include refid="dev.agwp.server.job.store.JobMapper.parent_id"/> = parent_id
-                          from job
-                         where job_id = child_id), false) as is_child
-  </select>
-
-  <select id="markParentCancelled" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
-    update job
-       set error_reason = 'parent_cancelled',
-           error_message = 'The parent job ' || #{parentId} || ' was cancelled.',
-           error_at = finished_at
-     where job_id = #{childId}
-    returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
+              coalesce((select options->'submission'->>'parent_id' = parent_id from job_definition where job_id = child_id), false) as is_child
   </select>
 
   <!-- Identifies an edge directly. A join on the key may read all edges of a job, or all edges to one dependency, for each row. -->
@@ -74,8 +88,8 @@
       select <include refid="edge_id"/>
         from job_dependency
        where unsettled
-         and case when (select blocked from job where job.job_id = job_dependency.job_id)
-                  then (select true from job where job.job_id = job_dependency.job_id <include refid="dialect.skip_locked"/>)
+         and case when (select blocked_by is not null from job where <include refid="is_dependent_of_edge"/>)
+                  then (select true from job where <include refid="is_dependent_of_edge"/> <include refid="dialect.skip_locked"/>)
                   else true end
        order by job_id
        limit #{rowsMax}
@@ -87,58 +101,32 @@
     returning job_id, after_id, ended_as
   </select>
 
-  <!-- Of a job that was cancelled meanwhile only if all passed: others may be retried with it. No row: it waits for another, or did not wait. -->
-  <select id="unblock" resultType="string" affectData="true" flushCache="true">
-    with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
-    update job
-       set blocked = null,
-           claimable = state = 'queued' and run_at &lt;= now_ms,
-           due_at = case when state = 'queued' and run_at &gt; now_ms then run_at end,
-           run_at = case when state = 'queued' and run_at &lt; now_ms then now_ms else run_at end,
-           updated_at = case when state = 'queued' then now_ms else updated_at end
-      from clock
-     where job_id = #{jobId}
-       and blocked
-       and not exists (select 1 from job_dependency where job_dependency.job_id = #{jobId} and ended_as is null)
-       and (not exists (select 1 from job_dependency where job_dependency.job_id = #{jobId} and ended_as &lt;&gt; 'passed')
-            or state = 'queued' and options->>'on_dependency_failure' = 'run')
-    returning queue
+  <!-- Each check reads one entry of a partial index, however many edges the job has. -->
+  <select id="blockedAmong" resultType="dev.agwp.server.job.graph.DependencyMapper$Blocked">
+    select seq, job_id, state = 'queued' as queued, <include refid="policy"/> as policy,
+           (select 1 from job_dependency where job_dependency.job_id = job.job_id and ended_as is null limit 1) is not null as any_unfinished,
+           (select 1 from job_dependency where job_dependency.job_id = job.job_id and ended_as &lt;&gt; 'passed' limit 1) is not null as any_failed
+      from job
+     where <include refid="dev.agwp.server.job.store.JobMapper.has_any_id"/>
+       and blocked_by is not null
   </select>
 
-  <!-- No row: it has ended, or is to be kept or run. -->
-  <select id="cancel" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
-    with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
-    update job
-       set state = 'cancelled',
-           error_reason = 'dependency_failed',
-           error_message = #{why},
-           error_at = now_ms,
-           finished_at = now_ms,
-           updated_at = now_ms
-      from clock
-     where job_id = #{jobId}
-       and state = 'queued'
-       and blocked
-       and options->>'on_dependency_failure' = 'cancel'
-    returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
-  </select>
-
-  <!-- Any other job has only its sequence edge, which is not a dependency. -->
-  <sql id="has_dependencies">(options->'after' is not null or <include refid="dev.agwp.server.job.store.JobMapper.has_waited"/>)</sql>
-
-  <sql id="is_dependent" databaseId="postgresql">
-    = any (array(select job_id from job_dependency where after_id <include refid="dialect.is_among_names"/>))
+  <sql id="seqs_of_dependents">
+    select (select seq from job_definition where job_definition.job_id = job_dependency.job_id)
+      from job_dependency
+     where after_id <include refid="dialect.is_among_names"/>
   </sql>
-  <sql id="is_dependent" databaseId="sqlite">in (select job_id from job_dependency where after_id <include refid="dialect.is_among_names"/>)</sql>
+  <sql id="is_dependent" databaseId="postgresql">seq = any (array(<include refid="seqs_of_dependents"/>))</sql>
+  <sql id="is_dependent" databaseId="sqlite">seq in (<include refid="seqs_of_dependents"/>)</sql>
 
   <!-- A retry keeps the last error, so a job that a user cancelled afterwards still has the reason dependency_failed, but an earlier error_at. -->
   <select id="lockDependents" resultType="dev.agwp.server.job.graph.DependencyMapper$Dependent" affectData="true" flushCache="true">
-    select job_id, queue, unique_key, options->>'rerun_of' as rerun_of, blocked is not null as blocked,
+    select <include refid="dev.agwp.server.job.store.JobMapper.header"/>, unique_key,
+           <include refid="dev.agwp.server.job.store.JobMapper.options"/>->>'rerun_of' as rerun_of,
            <include refid="dev.agwp.server.job.store.JobMapper.parent_id"/> as parent_id,
            coalesce(state = 'cancelled' and error_reason = 'dependency_failed' and error_at = finished_at, false) as cancelled_by_dependency
       from job
-     where job_id <include refid="is_dependent"/>
-       and <include refid="has_dependencies"/>
+     where <include refid="is_dependent"/>
      order by seq + 0 desc
     <include refid="dialect.lock_row"/>
   </select>
@@ -163,24 +151,12 @@
   <sql id="replaced_options" databaseId="sqlite">json_set(options, '$.after', json(<include refid="replaced_after"/>))</sql>
 
   <update id="replaceInAfter">
-    update job
-       set options = <include refid="replaced_options"/>,
-           updated_at = <include refid="dialect.now_ms"/>
-     where job_id <include refid="dialect.is_among_names"/>
+    update job_definition set options = <include refid="replaced_options"/> where job_id <include refid="dialect.is_among_names"/>
   </update>
 
-  <!-- A blocked job is neither claimable nor due, and it keeps its run_at. The trigger job_linked resets the edges of its own dependents. -->
-  <select id="requeue" resultType="dev.agwp.server.job.graph.GraphRerun$Requeued" affectData="true" flushCache="true">
-    update job
-       set state = 'queued',
-           error_reason = null,
-           error_message = null,
-           error_at = null,
-           finished_at = null,
-           updated_at = <include refid="dialect.now_ms"/>
-     where job_id <include refid="dialect.is_among_names"/>
-    returning job_id, queue, attempts, updated_at
-  </select>
+  <update id="touch">
+    update job set updated_at = <include refid="dialect.now_ms"/> where <include refid="dev.agwp.server.job.store.JobMapper.has_any_id"/>
+  </update>
 
   <update id="unsettleFailed">
     update job_dependency

@@ -21,12 +21,17 @@
     select request_id, body_digest, job_id
       from enqueue_request
      where principal = #{principal}
-       and request_id = #{requestId}
+       and request_id <include refid="dialect.is_among_names"/>
   </select>
 
-  <update id="setJob">
-    update enqueue_request set job_id = #{jobId} where principal = #{principal} and request_id = #{requestId}
-  </update>
+  <!-- The rows exist. An upsert finds each by its key, where a join may read all requests of the principal. -->
+  <insert id="setJobs">
+    insert into enqueue_request (principal, request_id, body_digest, job_id, created_at)
+    select #{principal}, value->>'request_id', value->>'body_digest', value->>'job_id', 0
+      from <include refid="dialect.rows"/>
+     where true
+        on conflict (principal, request_id) do update set job_id = excluded.job_id
+  </insert>
 
   <select id="anyExpired" resultType="boolean">
     select exists (select 1 from enqueue_request where created_at &lt; <include refid="expiry"/>)

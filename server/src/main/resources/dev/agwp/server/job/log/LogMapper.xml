@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
-<!-- Logs per attempt. Triggers on job write job_attempt_error, and delete the rows of both tables. -->
+<!-- Logs and errors per attempt. -->
 <mapper namespace="dev.agwp.server.job.log.LogMapper">
 
   <select id="lockHeldJob" resultType="java.lang.Long" affectData="true" flushCache="true">
@@ -8,7 +8,7 @@
       from <include refid="dialect.rows"/>
   </select>
 
-  <!-- A restore advances attempts without a claim, so claimed_number is the last claim. Servers before 1.7.0 do not set claimed_number. -->
+  <!-- A restore advances attempts without a claim, so claimed_number is the last claim. Jobs from before 1.7.0 have none. -->
   <sql id="latest_attempt">
     case when state in ('claimed', 'succeeded') then attempts
          else coalesce(claimed_number, case when attempts_used > 0 then attempts else 0 end) end
@@ -17,7 +17,8 @@
   <!-- State and size come from one snapshot, so the size of an ended attempt is final. -->
   <select id="attempts" resultType="dev.agwp.server.job.log.Attempt">
     with requested as materialized (
-      select (select seq from job where job_id = value->>'job_id') as job_seq, cast(value->>'attempt' as bigint) as requested_attempt
+      select (select seq from job_definition where job_id = value->>'job_id') as job_seq,
+             cast(value->>'attempt' as bigint) as requested_attempt
         from <include refid="dialect.rows"/>
     ),
     resolved as materialized (

@@ -1,83 +1,167 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
+<!-- Sequences. SQLite uses a partial index only if the statement repeats its condition, so some conditions on status are redundant. -->
 <mapper namespace="dev.agwp.server.job.sequence.SequenceMapper">
 
-  <sql id="is_sequence">queue = #{key.queue} and sequence_key = #{key.key}</sql>
+  <!-- Whether the job of the enclosing statement halts its sequence. -->
+  <sql id="is_halting">((select 1 from sequence_member where sequence_member.seq = job.seq and status = 'halted') is not null)</sql>
 
-  <insert id="lock">
+  <!-- Whether an earlier job halts the sequence of the enclosing statement's job. -->
+  <sql id="is_behind_halt">
+    (select (select 1
+               from sequence_member as halting
+              where halting.queue = member.queue and halting.sequence_key = member.sequence_key and halting.place &lt; member.place
+                and halting.status = 'halted'
+              limit 1)
+       from sequence_member as member
+      where member.seq = job.seq) is not null
+  </sql>
+
+  <sql id="is_given_key">queue = value->>'queue' and sequence_key = value->>'key'</sql>
+
+  <select id="createOrLock" resultType="dev.agwp.server.job.sequence.SequenceMapper$Sequence" affectData="true" flushCache="true">
     insert into job_sequence (queue, sequence_key)
     select value->>'queue', value->>'key'
       from <include refid="dialect.rows"/>
      where true
         on conflict (queue, sequence_key) do update set version = job_sequence.version
+    returning queue, sequence_key as key, version, last_seq
+  </select>
+
+  <select id="lock" resultType="dev.agwp.server.job.sequence.SequenceMapper$Sequence" affectData="true" flushCache="true">
+    with locked as materialized (
+      select value, (select coalesce(last_seq, 0) from job_sequence where <include refid="is_given_key"/> <include refid="dialect.lock_row"/>) as seq
+        from <include refid="dialect.rows"/>
+    )
+    select value->>'queue' as queue, value->>'key' as key, cast(null as bigint) as version, seq as last_seq from locked where seq is not null
+  </select>
+
+  <insert id="save">
+    insert into job_sequence (queue, sequence_key, version, last_seq)
+    select value->>'queue', value->>'key', cast(value->>'version' as bigint), cast(value->>'last_seq' as bigint)
+      from <include refid="dialect.rows"/>
+     where true
+        on conflict (queue, sequence_key) do update set version = excluded.version, last_seq = excluded.last_seq
   </insert>
 
-  <update id="advance">
-    update job_sequence
-       set last_seq = #{seq}, version = coalesce(#{version,jdbcType=BIGINT}, version)
-     where <include refid="is_sequence"/>
-       and coalesce(version &lt;= #{version,jdbcType=BIGINT}, true)
-  </update>
-
-  <delete id="deleteIfUnused">
-    delete from job_sequence where <include refid="is_sequence"/> and last_seq is null
+  <delete id="delete">
+    delete from job_sequence where (queue, sequence_key) in (select value->>'queue', value->>'key' from <include refid="dialect.rows"/>)
   </delete>
 
-  <!-- A job that finishes deletes its member row while it holds the job's lock, so locking the member row too would deadlock. -->
+  <!-- A job that finishes changes its member row while it holds the job's lock, so locking the member row first would deadlock. -->
   <sql id="lock_job" databaseId="postgresql">for update of job</sql>
   <sql id="lock_job" databaseId="sqlite"/>
 
-  <!-- The join uses job_id, because with seq the database could scan all jobs to have them in order. -->
-  <select id="lockNewestMembers" resultType="dev.agwp.server.job.sequence.SequenceMapper$Member" affectData="true" flushCache="true">
-    select job.job_id, state = 'claimed' or <include refid="dev.agwp.server.job.store.JobMapper.has_waited"/> as claimed,
+  <select id="lockUnfinished" resultType="dev.agwp.server.job.sequence.SequenceMapper$Unfinished" affectData="true" flushCache="true">
+    with wanted as materialized (
+      select value->>'queue' as wanted_queue, value->>'key' as wanted_key,
+             coalesce((select place
+                         from sequence_member
+                        where <include refid="is_given_key"/> and status &lt;&gt; 'finished' and status &lt;&gt; 'halted'
+                        order by place desc
+                        limit 1 offset #{limit} - 1), 0) as first_place
+        from <include refid="dialect.rows"/>
+    ),
+    member as materialized (
+      select seq as member_seq, sequence_key, burst_started_at
+        from wanted cross join sequence_member
+       where queue = wanted_queue and sequence_key = wanted_key and place &gt;= first_place and status &lt;&gt; 'finished' and status &lt;&gt; 'halted'
+       order by seq + 0 desc
+    )
+    select queue, sequence_key as key, job_id,
+           state = 'claimed' or (select 1 from job_step where job_step.seq = job.seq and released_attempts is not null limit 1) is not null as claimed,
            claimed_at is not null as started, burst_started_at
-      from sequence_member cross join job
-     where sequence_member.queue = #{key.queue}
-       and sequence_key = #{key.key}
-       and job.job_id = sequence_member.job_id
+      from member cross join job
+     where seq = member_seq
        and finished_at is null
-     order by sequence_member.seq desc
-     limit #{limit}
     <include refid="lock_job"/>
   </select>
 
-  <insert id="addMember">
-    insert into sequence_member (queue, sequence_key, seq, job_id, burst_started_at)
-    values (#{key.queue}, #{key.key}, #{seq}, #{jobId}, #{burstStartedAt})
+  <insert id="addMembers">
+    insert into sequence_member (seq, queue, sequence_key, place, burst_started_at, halt_on_failure)
+    select cast(value->>'seq' as bigint), value->>'queue', value->>'key', cast(value->>'seq' as bigint), cast(value->>'burst_started_at' as bigint),
+           cast(value->>'halt_on_failure' as boolean)
+      from <include refid="dialect.rows"/>
+     where true
+        on conflict (seq) do update set status = 'unfinished'
   </insert>
 
-  <!-- A blocked job has no due_at, which would make it claimable before its predecessor finishes. -->
-  <update id="link">
-    update job
-       set linked = true,
-           run_at = #{runAt},
-           blocked = case when #{waits} then true else blocked end,
-           claimable = not #{waits} and blocked is null and #{runAt} &lt;= created_at,
-           due_at = case when not #{waits} and blocked is null and #{runAt} &gt; created_at then cast(#{runAt} as bigint) end
-     where seq = #{seq}
-  </update>
-
-  <sql id="with_successor" databaseId="postgresql">options || jsonb_build_object('superseded_by', cast(#{successorId} as text))</sql>
-  <sql id="with_successor" databaseId="sqlite">json_set(options, '$.superseded_by', #{successorId})</sql>
-
-  <update id="markSuperseded">
-    update job
-       set error_reason = 'superseded',
-           error_message = 'Job ' || #{successorId} || ' has superseded this job.',
-           error_at = finished_at,
-           options = <include refid="with_successor"/>
-     where job_id = #{jobId}
-  </update>
-
-  <select id="positions" resultType="dev.agwp.server.job.sequence.SequenceMapper$Position">
-    select job_id, seq, queue, options->'sequence'->>'key' as sequence_key
-      from job
-     where job_id <include refid="dialect.is_among_names"/>
-       and options->'sequence' is not null
+  <select id="replaceHalting" resultType="long" affectData="true" flushCache="true">
+    update sequence_member
+       set seq = #{copySeq}, status = 'unfinished'
+     where seq = (select seq from job_definition where job_id = #{originalId})
+       and status = 'halted'
+    returning (select seq from job_definition where job_id = #{originalId})
   </select>
 
-  <select id="lockLastSeq" resultType="java.lang.Long" affectData="true" flushCache="true">
-    select last_seq from job_sequence where <include refid="is_sequence"/> <include refid="dialect.lock_row"/>
+  <update id="clearHalts">
+    with successor as materialized (
+      select value->>'queue' as successor_queue, value->>'key' as successor_key, cast(value->>'seq' as bigint) as successor_seq
+        from <include refid="dialect.rows"/>
+    )
+    update sequence_member
+       set halt_on_failure = false, status = case when status = 'halted' then 'finished' else status end
+      from successor
+     where queue = successor_queue and sequence_key = successor_key and place &lt; successor_seq and status &lt;&gt; 'finished' and halt_on_failure
+  </update>
+
+  <select id="heads" resultType="dev.agwp.server.job.sequence.SequenceMapper$Head">
+    with head as materialized (
+      select value->>'queue' as queue, value->>'key' as key,
+             (select seq from sequence_member where <include refid="is_given_key"/> and status &lt;&gt; 'finished' order by place limit 1) as head_seq
+        from <include refid="dialect.rows"/>
+    )
+    select queue, key, head_seq as seq,
+           coalesce((select blocked_by = 'sequence' and state = 'queued' from job where seq = head_seq), false) as blocked
+      from head
+     where head_seq is not null
+  </select>
+
+  <!-- A blocked job has no recheck_at, which would make it claimable before its turn. -->
+  <update id="setStarts">
+    with start as materialized (
+      select cast(value->>'seq' as bigint) as start_seq, cast(value->>'run_at' as bigint) as start_at, cast(value->>'waits' as boolean) as waits
+        from <include refid="dialect.rows"/>
+    )
+    update job
+       set run_at = start_at,
+           blocked_by = coalesce(blocked_by, case when waits then 'sequence' end),
+           claimable = not waits and blocked_by is null and start_at &lt;= created_at,
+           recheck_at = case when not waits and blocked_by is null and start_at &gt; created_at then start_at end
+      from start
+     where seq = start_seq
+  </update>
+
+  <update id="halt">
+    update sequence_member set status = 'halted' where seq <include refid="dialect.is_among_ids"/> and halt_on_failure
+  </update>
+
+  <update id="finish">
+    update sequence_member set status = 'finished' where seq <include refid="dialect.is_among_ids"/> and status = 'unfinished'
+  </update>
+
+  <update id="skip">
+    update sequence_member set status = 'finished' where seq = #{seq} and status = 'halted'
+  </update>
+
+  <select id="finishedMembers" resultType="dev.agwp.server.job.sequence.SequenceMapper$Position">
+    select queue, sequence_key as key, seq from sequence_member where status = 'finished' order by seq limit #{limit}
+  </select>
+
+  <delete id="deleteFinished">
+    delete from sequence_member where seq <include refid="dialect.is_among_ids"/> and status = 'finished'
+  </delete>
+
+  <select id="membersOf" resultType="dev.agwp.server.job.sequence.SequenceMapper$Member">
+    select queue, <include refid="dev.agwp.server.job.store.JobMapper.options"/>->'sequence'->>'key' as key, seq, updated_at as burst_started_at,
+           coalesce(cast(<include refid="dev.agwp.server.job.store.JobMapper.options"/>->'sequence'->>'halt_on_failure' as boolean), false)
+             as halt_on_failure
+      from job
+     where seq <include refid="dialect.is_among_ids"/>
+  </select>
+
+  <select id="haltingAmong" resultType="long">
+    select seq from sequence_member where seq <include refid="dialect.is_among_ids"/> and status = 'halted'
   </select>
 
 </mapper>

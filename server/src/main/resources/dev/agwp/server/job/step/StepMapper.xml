@@ -55,7 +55,9 @@
   </select>
 
   <select id="childSizes" resultType="dev.agwp.server.job.step.StepMapper$ChildSize">
-    select child_id, (select <include refid="dev.agwp.server.job.store.JobMapper.bytes"/> from job where job_id = child_id) as bytes
+    select child_id,
+           (select <include refid="dev.agwp.server.job.store.JobMapper.bytes"/> from job where seq = (select seq from job_definition where job_id = child_id))
+             as bytes
       from job_child
      where <include refid="is_of_step"/>
        and place &gt;= #{fromPlace}
@@ -63,33 +65,14 @@
   </select>
 
   <select id="hasUnfinishedChild" resultType="boolean">
-    select exists (select 1 from job_child where <include refid="is_of_step"/> and (select finished_at is null from job where job_id = child_id))
+    select exists (select 1
+                     from job_child
+                    where <include refid="is_of_step"/>
+                      and (select finished_at is null from job where seq = (select seq from job_definition where job_id = child_id)))
   </select>
 
-  <!-- The predecessor has finished. The edges of a job that has waited are read as dependencies, which this edge is not. -->
-  <delete id="deleteSequenceEdge">
-    delete from job_dependency
-     where job_id = #{jobId}
-       and not (select <include refid="dev.agwp.server.job.graph.DependencyMapper.has_dependencies"/> from job where job.job_id = #{jobId})
-  </delete>
-
-  <sql id="policy_before_wait">coalesce(options->>'policy_before_wait', options->>'on_dependency_failure', 'run')</sql>
-  <sql id="waiting_options" databaseId="postgresql">
-    coalesce(options, '{}') || jsonb_build_object('on_dependency_failure', 'run', 'policy_before_wait', <include refid="policy_before_wait"/>)
-  </sql>
-  <sql id="waiting_options" databaseId="sqlite">
-    json_set(coalesce(options, '{}'), '$.on_dependency_failure', 'run', '$.policy_before_wait', <include refid="policy_before_wait"/>)
-  </sql>
-
-  <!-- The job waits as for dependencies whose results do not matter, so an older server unblocks it too. -->
   <update id="block">
-    update job
-       set linked = true,
-           blocked = true,
-           claimable = false,
-           due_at = null,
-           options = <include refid="waiting_options"/>
-     where seq = #{jobSeq}
+    update job set linked = true, blocked_by = 'children', claimable = false, recheck_at = null where seq = #{jobSeq}
   </update>
 
   <update id="markReleased">

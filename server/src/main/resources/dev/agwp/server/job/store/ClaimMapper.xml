@@ -11,7 +11,7 @@
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
     candidate as materialized (
       select candidate_seq, priority, run_at, bytes
-        from (select seq as candidate_seq, priority, run_at, octet_length(payload) as bytes
+        from (select seq as candidate_seq, priority, run_at, <include refid="dev.agwp.server.job.store.JobMapper.payload_bytes"/> as bytes
                 from job
                where <include refid="is_of_open_queue"/>
                  and claimable
@@ -64,19 +64,20 @@
     update job
        set state = 'claimed',
            claimable = false,
-           due_at = (select now_ms from clock)
-                    + 1000 * case when cast(options->>'timeout_seconds' as bigint) &lt; cast(request->>'lease_seconds' as bigint)
-                                  then cast(options->>'timeout_seconds' as bigint) else cast(request->>'lease_seconds' as bigint) end,
+           recheck_at = (select now_ms from clock)
+                        + 1000 * case when timeout_seconds &lt; cast(request->>'lease_seconds' as bigint)
+                                      then timeout_seconds else cast(request->>'lease_seconds' as bigint) end,
            attempts = <include refid="dialect.next_token"/>,
            attempts_used = attempts_used + 1,
            claimed_by = request->>'holder',
            lease_expires_at = (select now_ms from clock)
-                              + 1000 * case when cast(options->>'timeout_seconds' as bigint) &lt; cast(request->>'lease_seconds' as bigint)
-                                            then cast(options->>'timeout_seconds' as bigint) else cast(request->>'lease_seconds' as bigint) end,
+                              + 1000 * case when timeout_seconds &lt; cast(request->>'lease_seconds' as bigint)
+                                            then timeout_seconds else cast(request->>'lease_seconds' as bigint) end,
            claim_request_id = request->>'request_id',
            claim_position = place,
            claimed_at = (select now_ms from clock),
            claimed_number = <include refid="dialect.next_token"/>,
+           expired_attempt = case when state = 'claimed' then attempts end,
            measured_ms = (select now_ms from clock)
                          - case when state = 'claimed' then lease_expires_at when run_at &gt; updated_at then run_at else updated_at end,
            progress = null,
@@ -105,7 +106,7 @@
     candidate as materialized (
       <foreach collection="queues" item="queue" separator=" union all ">
         select candidate_seq, priority, run_at, bytes
-          from (select seq as candidate_seq, priority, run_at, octet_length(payload) as bytes
+          from (select seq as candidate_seq, priority, run_at, <include refid="dev.agwp.server.job.store.JobMapper.payload_bytes"/> as bytes
                   from job
                  where <include refid="is_of_open_queue"/>
                    and claimable
@@ -142,7 +143,7 @@
       <foreach collection="byQueue" index="queue" item="stretches" separator=" union all ">
         (select candidate_seq, priority, run_at, bytes
            from <include refid="stretches"/>,
-                lateral (select seq as candidate_seq, priority, run_at, octet_length(payload) as bytes
+                lateral (select seq as candidate_seq, priority, run_at, <include refid="dev.agwp.server.job.store.JobMapper.payload_bytes"/> as bytes
                            from job
                           where <include refid="is_of_open_queue"/>
                             and claimable
@@ -210,7 +211,8 @@
         <!-- Kept small: SQLite allows 1,000 table references per statement. A queue at its limit has no name here, so its backlog is not read. -->
         select candidate_seq, queue, priority, run_at, bytes, concurrency_key, is_new
           from (
-            select seq as candidate_seq, queue, priority, run_at, octet_length(payload) as bytes, concurrency_key,
+            select seq as candidate_seq, queue, priority, run_at, concurrency_key,
+                 <include refid="dev.agwp.server.job.store.JobMapper.payload_bytes"/> as bytes,
                    case when state = 'queued' then 1 else 0 end as is_new
               from job
              where queue = (select name from giving where name = #{queue})
@@ -284,9 +286,8 @@
   <!-- Why no claim takes a job though it is queued; null where one may. -->
   <select id="waitingFor" resultType="string">
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
-    select case when blocked and <include refid="dev.agwp.server.job.store.JobMapper.has_waited"/> then 'children'
-                when blocked and options->'after' is null then 'sequence'
-                when blocked then 'after'
+    select case when blocked_by = 'sequence' and <include refid="dev.agwp.server.job.sequence.SequenceMapper.is_behind_halt"/> then 'halted'
+                when blocked_by is not null then blocked_by
                 when run_at &gt; (select now_ms from clock) then 'run_at'
                 when paused then 'paused'
                 when concurrency_limit &lt;= (select count(*) from job where job.queue = name and state = 'claimed') then 'concurrency_limit'
@@ -306,7 +307,7 @@
                   then 'rate_limit_per_key'
            end
       from job join queue on name = queue
-     where job_id = #{jobId}
+     where <include refid="dev.agwp.server.job.store.JobMapper.has_id"/>
        and state = 'queued'
   </select>
 

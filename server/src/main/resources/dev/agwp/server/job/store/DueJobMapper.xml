@@ -16,33 +16,25 @@
      or not <include refid="dev.agwp.server.job.store.JobMapper.has_numbers"/> and (<include refid="expired"/> or state = 'queued'))
   </sql>
 
-  <sql id="first_due">
-    from job where due_at between #{dueAtMin} and (select now_ms from clock) order by due_at limit cast(#{jobsMax} as bigint)
-  </sql>
-
-  <sql id="due" databaseId="postgresql">
-    select seq as due_seq, (select now_ms from clock) as now_ms <include refid="first_due"/> <include refid="dialect.skip_locked"/>
-  </sql>
-  <!-- SQLite writes each payload anew, and nothing else meanwhile: none after the first 8 MiB. -->
-  <sql id="due" databaseId="sqlite">
-    select seq as due_seq, (select now_ms from clock) as now_ms
-      from (select seq, sum(bytes) over (order by due_at, seq) - bytes as bytes_before
-              from (select seq, due_at, octet_length(payload) as bytes <include refid="first_due"/>))
-     where bytes_before &lt; 8388608
-  </sql>
-
   <!--
-    Looks at rows whose due_at has come: a scheduled job becomes claimable, a claim whose lease ran out does too, or ends dead
+    Looks at rows whose recheck_at has come: a scheduled job becomes claimable, a claim whose lease ran out does too, or ends dead
     when that was its last attempt, and a claim that was kept by heartbeats is put off to the end of its lease. Dead ends too what has no claim
     number left. A claim with a timeout is due again at that time, even if its lease has expired.
   -->
   <select id="settleDue" resultType="dev.agwp.server.job.store.SettledJob" affectData="true" flushCache="true">
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
-    due as materialized (<include refid="due"/>)
+    due as materialized (
+      select seq as due_seq, (select now_ms from clock) as now_ms
+        from job
+       where recheck_at between #{dueAtMin} and (select now_ms from clock)
+       order by recheck_at
+       limit cast(#{jobsMax} as bigint)
+      <include refid="dialect.skip_locked"/>
+    )
     update job
        set state = case when <include refid="ends"/> then 'dead' else state end,
            claimable = (state = 'queued' or <include refid="expired"/>) and not <include refid="ends"/>,
-           due_at = case when state &lt;&gt; 'claimed' or <include refid="ends"/> then null
+           recheck_at = case when state &lt;&gt; 'claimed' or <include refid="ends"/> then null
                          when <include refid="expired"/> or <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> &lt; lease_expires_at
                          then <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/>
                          else lease_expires_at end,
@@ -57,34 +49,35 @@
            updated_at = case when <include refid="ends"/> then now_ms else updated_at end
       from due
      where seq = due_seq
-    returning job_id, queue, state, claimable, attempts, claimed_by, <include refid="dialect.now_ms"/> as settled_at,
+    returning <include refid="dev.agwp.server.job.store.JobMapper.header"/>, claimable, claimed_by,
+              <include refid="dialect.now_ms"/> as settled_at,
               case when state = 'claimed' then <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> end as timeout_at
   </select>
 
   <!-- Of claims that settleDue has just found expired: where the job or its queue has a delay, the claim ends, and with it its place in a limit. -->
-  <select id="backOff" resultType="string" affectData="true" flushCache="true">
+  <select id="backOff" resultType="dev.agwp.server.job.store.JobHeader" affectData="true" flushCache="true">
     update job
        set state = 'queued',
            claimable = false,
            run_at = lease_expires_at + <include refid="dev.agwp.server.job.store.JobMapper.queue_delay_ms"/>,
-           due_at = lease_expires_at + <include refid="dev.agwp.server.job.store.JobMapper.queue_delay_ms"/>,
+           recheck_at = lease_expires_at + <include refid="dev.agwp.server.job.store.JobMapper.queue_delay_ms"/>,
            claimed_by = null,
            lease_expires_at = null,
            error_reason = 'lease_expired',
            error_message = 'The lease expired.',
            error_at = lease_expires_at,
            updated_at = <include refid="dialect.now_ms"/>
-     where job_id <include refid="dialect.is_among_names"/>
+     where seq <include refid="dialect.is_among_ids"/>
        and <include refid="dev.agwp.server.job.store.JobMapper.queue_delay_ms"/> is not null
-    returning job_id
+    returning <include refid="dev.agwp.server.job.store.JobMapper.header"/>
   </select>
 
   <!-- Milliseconds until the next row is due; negative when it is overdue, null when none is. -->
   <select id="millisUntilDue" resultType="java.lang.Long">
-    select due_at - <include refid="dialect.now_ms"/>
+    select recheck_at - <include refid="dialect.now_ms"/>
       from job
-     where due_at >= #{dueAtMin}
-     order by due_at
+     where recheck_at >= #{dueAtMin}
+     order by recheck_at
      limit 1
   </select>
 

@@ -14,7 +14,7 @@
   <sql id="fencing_guard">
      select seq
        from job
-      where job_id = value->>'job_id'
+      where seq = (select seq from job_definition where job_definition.job_id = value->>'job_id')
         and state = 'claimed'
         and claimed_by = value->>'holder'
         and attempts = coalesce(cast(value->>'attempts' as bigint), attempts)
@@ -27,7 +27,7 @@
   <select id="awaitHeld" resultType="java.lang.Long">
     select seq
       from job
-     where job_id = #{jobId}
+     where <include refid="dev.agwp.server.job.store.JobMapper.has_id"/>
        and state = 'claimed'
        and claimed_by = #{holder}
     <include refid="dialect.lock_row"/>
@@ -42,7 +42,7 @@
   </sql>
 
   <!--
-    Gives claims a new lease. No row: the caller does not hold the job. due_at stays, unless the new lease ends before it or the
+    Gives claims a new lease. No row: the caller does not hold the job. recheck_at stays, unless the new lease ends before it or the
     old one was already found to have run out. The lease never extends past the timeout of the attempt.
   -->
   <select id="heartbeat" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
@@ -61,7 +61,7 @@
            lease_expires_at = case when <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> &lt; <include refid="lease_end"/>
                                    then <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> else <include refid="lease_end"/> end,
            claimable = false,
-           due_at = case when due_at &lt;= <include refid="lease_end"/> then due_at
+           recheck_at = case when recheck_at &lt;= <include refid="lease_end"/> then recheck_at
                          when <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> &lt; <include refid="lease_end"/>
                          then <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> else <include refid="lease_end"/> end,
            progress = coalesce(new_progress, progress),
@@ -69,7 +69,8 @@
            updated_at = now_ms
       from applied
      where seq = held_seq
-    returning <include refid="dev.agwp.server.job.store.JobMapper.heartbeat_columns"/>
+    returning <include refid="dev.agwp.server.job.store.JobMapper.columns_but_payload"/>,
+              case when #{withPayload} then (select payload <include refid="dev.agwp.server.job.store.JobMapper.of_job"/>) end as payload
   </select>
 
   <!--
@@ -79,10 +80,10 @@
   <sql id="states_this_claim">
     (subject_digest is null or stated_subjects like '%' || subject_digest || '%') and attempts = coalesce(stated_attempts, attempts)
     <!-- The space keeps a commit of 40 digits from matching the start of a commit of 64 digits. -->
-    and coalesce(stated_subjects like '%' || (options->>'subject') || ' %', true)
+    and coalesce(stated_subjects like '%' || (<include refid="dev.agwp.server.job.store.JobMapper.options"/>->>'subject') || ' %', true)
   </sql>
 
-  <sql id="completions">
+  <select id="complete" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with call as materialized (
       select (<include refid="fencing_guard"/> <include refid="dialect.skip_locked"/>) as held_seq,
              value->>'outcome' as new_outcome,
@@ -102,15 +103,11 @@
     applied as materialized (
       select call.*, <include refid="dialect.now_ms"/> as now_ms from call where held_seq is not null
     )
-  </sql>
-
-  <sql id="finish">
     update job
        set state = 'succeeded',
            claimable = false,
-           due_at = null,
+           recheck_at = null,
            lease_expires_at = null,
-           <include refid="mark_as_counted"/>
            outcome = new_outcome,
            summary = new_summary,
            result = new_result,
@@ -128,26 +125,6 @@
                           and (attestation in ('required', 'signed') and not is_faultless
                                or attestation = 'signed' and new_attestation_key_id is null))
     returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
-  </sql>
-
-  <!-- On PostgreSQL, the statement counts its jobs in one step. A negated claim_position tells the trigger job_ended not to count them again. -->
-  <sql id="mark_as_counted" databaseId="postgresql">claim_position = -coalesce(claim_position, 1),</sql>
-  <sql id="mark_as_counted" databaseId="sqlite"/>
-
-  <select id="complete" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true" databaseId="postgresql">
-    <include refid="completions"/>,
-    finished as (<include refid="finish"/>),
-    counted as (
-      insert into job_ended_change (queue, state, jobs)
-      select queue, counter, count(*)
-        from finished, unnest(case when outcome = 'failed' then array['succeeded', 'failed'] else array['succeeded'] end) as counter
-       group by queue, counter
-    )
-    select <include refid="dev.agwp.server.job.store.JobMapper.column_names"/> from finished
-  </select>
-  <select id="complete" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true" databaseId="sqlite">
-    <include refid="completions"/>
-    <include refid="finish"/>
   </select>
 
   <!--
@@ -157,7 +134,8 @@
   -->
   <sql id="never_retried">
     exists (select 1
-              from (select ',' || coalesce(options->>'non_retryable_reasons', non_retryable_reasons) || ',' as reasons
+              from (select ',' || coalesce(<include refid="dev.agwp.server.job.store.JobMapper.options"/>->>'non_retryable_reasons',
+                                         non_retryable_reasons) || ',' as reasons
                       from queue
                      where name = job.queue) as said
              where replace(reasons, ',' || new_reason || ',', '') &lt;&gt; reasons)
@@ -177,7 +155,7 @@
       select call.*, <include refid="dialect.now_ms"/> as now_ms from call where held_seq is not null
     )
     update job
-       set (state, claimable, due_at, run_at, claimed_by, finished_at) = (
+       set (state, claimable, recheck_at, run_at, claimed_by, finished_at) = (
              select case when dies then 'dead' else 'queued' end,
                     not dies and delay_ms = 0 and <include refid="dev.agwp.server.job.store.JobMapper.has_numbers"/>,
                     case when not dies and (delay_ms &gt; 0 or not <include refid="dev.agwp.server.job.store.JobMapper.has_numbers"/>)
@@ -191,7 +169,7 @@
                                               case when attempts_used &gt;= 13 then cast(3600000 as bigint)
                                                    else 500 * (1 &lt;&lt; cast(attempts_used as integer)) end)
                                        * (100000 - jitter_permille * coalesce(
-                                           cast(options->>'retry_jitter_percent' as integer),
+                                           cast(<include refid="dev.agwp.server.job.store.JobMapper.options"/>->>'retry_jitter_percent' as integer),
                                            (select retry_jitter_percent from queue where name = job.queue), 50)) / 100000) as delay_ms
                       limit 1) as judged),
            lease_expires_at = null,
@@ -217,7 +195,7 @@
     update job
        set state = 'queued',
            claimable = delay_ms = 0 and <include refid="dev.agwp.server.job.store.JobMapper.has_numbers"/>,
-           due_at = case when delay_ms &gt; 0 or not <include refid="dev.agwp.server.job.store.JobMapper.has_numbers"/> then now_ms + delay_ms end,
+           recheck_at = case when delay_ms &gt; 0 or not <include refid="dev.agwp.server.job.store.JobMapper.has_numbers"/> then now_ms + delay_ms end,
            run_at = case when delay_ms &gt; 0 then now_ms + delay_ms else run_at end,
            attempts_used = attempts_used - 1,
            claimed_by = null,
@@ -233,7 +211,7 @@
 
   <select id="statuses" resultType="dev.agwp.server.job.store.JobStatus">
     with asked as materialized (
-      select (select seq from job where job_id = value->>'job_id') as asked_seq
+      select (select seq from job_definition where job_definition.job_id = value->>'job_id') as asked_seq
         from <include refid="dialect.rows"/>
     )
     select job_id, queue, state, claimed_by, attempts, outcome, attestation_digest

@@ -14,9 +14,9 @@
        set attempts = case when <include refid="room"/> then attempts + #{by} else 4294967295 end,
            state = case when state = 'claimed' then 'queued' else state end,
            claimable = (claimable or state = 'claimed') and <include refid="room"/>,
-           due_at = case when state in ('dead', 'cancelled') then null
+           recheck_at = case when state in ('dead', 'cancelled') then null
                          when not <include refid="room"/> then <include refid="dialect.now_ms"/>
-                         when state = 'queued' then due_at end,
+                         when state = 'queued' then recheck_at end,
            attempts_used = case when state = 'claimed' then attempts_used - 1 else attempts_used end,
            claimed_by = case when state &lt;&gt; 'claimed' then claimed_by end,
            lease_expires_at = null

@@ -77,8 +77,7 @@
     with found as materialized (
       select (select seq
                 from job
-               where job.job_id = job_dependency.job_id
-                 and <include refid="dev.agwp.server.job.graph.DependencyMapper.has_dependencies"/>
+               where seq = (select seq from job_definition where job_definition.job_id = job_dependency.job_id)
               <include refid="is_visible"/>
              ) as seq
         from job_dependency
@@ -89,10 +88,10 @@
 
   <select id="dependencies" resultType="dev.agwp.server.http.message.Page$Row">
     with found as materialized (
-      select (select seq from job where job.job_id = after_id <include refid="is_visible"/>) as seq
+      select (select seq from job where seq = (select seq from job_definition where job_definition.job_id = after_id) <include refid="is_visible"/>)
+               as seq
         from job_dependency
        where job_id = #{jobId}
-         and (select <include refid="dev.agwp.server.job.graph.DependencyMapper.has_dependencies"/> from job where job.job_id = #{jobId})
     )
     <include refid="page_of_found"/>
   </select>
@@ -125,12 +124,13 @@
           <when test="lookUp.by == 'label'">select seq from job_label where label = #{lookUp.value} and seq &lt; #{beforeSeq}</when>
           <when test="lookUp.by == 'parent'">
             select distinct seq
-              from (select (select seq from job where job_id = child_id) as seq
+              from (select (select seq from job_definition where job_definition.job_id = child_id) as seq
                       from job_child
-                     where job_child.seq = (select seq from job where job_id = #{lookUp.value})) as child
+                     where job_child.seq = (select seq from job_definition where job_id = #{lookUp.value})) as child
              where seq &lt; #{beforeSeq}
           </when>
-          <when test="lookUp.by == 'rerun'">select seq from job_rerun where seq &lt; #{beforeSeq}</when>
+          <when test="lookUp.by == 'rerun'">select seq from job_definition where options->>'rerun_of' is not null and seq &lt; #{beforeSeq}</when>
+          <when test="lookUp.by == 'halting'">select seq from sequence_member where status = 'halted' and seq &lt; #{beforeSeq}</when>
           <when test="lookUp.by == 'text'"><include refid="with_text"/></when>
           <when test="lookUp.by != 'queue'">
             select seq + 0 as seq
@@ -151,11 +151,13 @@
     )
   </sql>
 
+  <sql id="options"><include refid="dev.agwp.server.job.store.JobMapper.options"/></sql>
+
   <!-- Names are ASCII, and the C collation folds their case in the same way for every locale. -->
   <sql id="name_contains" databaseId="postgresql">
-    strpos(lower((options->>'name') collate "C"), lower(#{search.identifiers.nameContains} collate "C")) &gt; 0
+    strpos(lower((<include refid="options"/>->>'name') collate "C"), lower(#{search.identifiers.nameContains} collate "C")) &gt; 0
   </sql>
-  <sql id="name_contains" databaseId="sqlite">instr(lower(options->>'name'), lower(#{search.identifiers.nameContains})) &gt; 0</sql>
+  <sql id="name_contains" databaseId="sqlite">instr(lower(<include refid="options"/>->>'name'), lower(#{search.identifiers.nameContains})) &gt; 0</sql>
 
   <sql id="is_as_searched">
     <if test="search.queue != null">and queue = #{search.queue}</if>
@@ -171,16 +173,19 @@
     <if test="search.text != null">and <include refid="has_text"/></if>
     <if test="search.createdAfter != null">and created_at &gt;= #{search.createdAfter}</if>
     <if test="search.createdBefore != null">and created_at &lt; #{search.createdBefore}</if>
-    <if test="search.identifiers.name != null">and options->>'name' = #{search.identifiers.name}</if>
-    <if test="search.identifiers.type != null">and options->>'type' = #{search.identifiers.type}</if>
+    <if test="search.identifiers.name != null">and <include refid="options"/>->>'name' = #{search.identifiers.name}</if>
+    <if test="search.identifiers.type != null">and <include refid="options"/>->>'type' = #{search.identifiers.type}</if>
     <if test="search.identifiers.nameContains != null">and <include refid="name_contains"/></if>
-    <if test="search.identifiers.rerunOf != null">and options->>'rerun_of' = #{search.identifiers.rerunOf}</if>
-    <if test="search.identifiers.isRerun != null">and (options->>'rerun_of' is not null) = #{search.identifiers.isRerun}</if>
+    <if test="search.identifiers.rerunOf != null">and <include refid="options"/>->>'rerun_of' = #{search.identifiers.rerunOf}</if>
+    <if test="search.identifiers.isRerun != null">and (<include refid="options"/>->>'rerun_of' is not null) = #{search.identifiers.isRerun}</if>
     <if test="search.identifiers.uniqueKey != null">and unique_key = #{search.identifiers.uniqueKey}</if>
     <if test="search.identifiers.concurrencyKey != null">and concurrency_key = #{search.identifiers.concurrencyKey}</if>
-    <if test="search.identifiers.sequenceKey != null">and options->'sequence'->>'key' = #{search.identifiers.sequenceKey}</if>
+    <if test="search.identifiers.sequenceKey != null">and <include refid="options"/>->'sequence'->>'key' = #{search.identifiers.sequenceKey}</if>
     <if test="search.identifiers.parentId != null">
       and <include refid="dev.agwp.server.job.store.JobMapper.parent_id"/> = #{search.identifiers.parentId}
+    </if>
+    <if test="search.identifiers.haltsSequence != null">
+      and <include refid="dev.agwp.server.job.sequence.SequenceMapper.is_halting"/> = #{search.identifiers.haltsSequence}
     </if>
     <if test="search.identifiers.idSuffix != null">
       and substr(job_id, length(job_id) - length(#{search.identifiers.idSuffix}) + 1) = #{search.identifiers.idSuffix}
@@ -237,8 +242,9 @@
 
   <select id="countBy" resultType="dev.agwp.server.job.store.JobSearch$Group">
     select coalesce(case #{groupBy} when 'state' then state when 'queue' then queue when 'outcome' then outcome
-                                    when 'error_reason' then error_reason when 'worker' then claimed_by when 'label' then labels
-                                    when 'type' then options->>'type' end, '') as shared,
+                                    when 'error_reason' then error_reason when 'worker' then claimed_by
+                    when 'label' then (select labels <include refid="dev.agwp.server.job.store.JobMapper.of_job"/>)
+                                    when 'type' then <include refid="options"/>->>'type' end, '') as shared,
            count(*) as jobs
       from job
      where seq <include refid="dialect.is_among_ids"/>

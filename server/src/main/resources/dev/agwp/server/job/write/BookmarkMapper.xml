@@ -32,6 +32,18 @@
     insert into late_job_watch (until) values (#{untilMs})
   </insert>
 
+  <!-- A transaction with one snapshot for all its statements cannot know whether a watch has begun. -->
+  <insert id="addLateJobs" databaseId="postgresql">
+    with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
+    insert into late_job (queue, priority, noted_at, run_at, seq)
+    select queue, priority, (select now_ms from clock), run_at, seq
+      from job
+     where seq <include refid="dialect.is_among_ids"/>
+       and case when claimable then true else false end
+       and (current_setting('transaction_isolation') &lt;&gt; 'read committed'
+            or exists (select from late_job_watch where until >= (select now_ms from clock)))
+  </insert>
+
   <select id="bookmarks" resultType="dev.agwp.server.job.store.Stretch$Bookmark" databaseId="postgresql">
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
     select coalesce(run_at, #{atMost}) as from_run_at, coalesce(seq, 0) as from_seq, #{sinceMs} as noted_since, #{untilMs} as noted_until
@@ -51,7 +63,7 @@
   </select>
 
   <select id="firstDueAt" resultType="long" databaseId="postgresql">
-    select least(#{atMost}, (select due_at from job where due_at between #{atLeast} and #{atMost} order by due_at limit 1))
+    select least(#{atMost}, (select recheck_at from job where recheck_at between #{atLeast} and #{atMost} order by recheck_at limit 1))
   </select>
 
   <select id="forget" resultType="int" databaseId="postgresql" affectData="true" flushCache="true">

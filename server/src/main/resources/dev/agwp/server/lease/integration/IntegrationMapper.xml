@@ -17,7 +17,7 @@
   </sql>
 
   <sql id="with_job">
-      from integration left join job on job.job_id = integration.job_id
+      from integration left join job on job.seq = (select seq from job_definition where job_definition.job_id = integration.job_id)
   </sql>
 
   <!-- The ranges that overlap what a change touches, each with the token that lets the change touch it. -->

@@ -63,22 +63,24 @@
      group by used_key
   </select>
 
-  <!-- How many claims the key of the row "keyed" has in its rate window. Like the queue's own window, it ignores claims far in the future. -->
+  <!-- How many claims the key of the row "job" has in its rate window. Like the queue's own window, it ignores claims far in the future. -->
   <sql id="recent_claims">
     (select cast(coalesce(sum(jobs), 0) as bigint)
        from key_claims
       where key_claims.queue = #{queue.name}
-        and key_claims.concurrency_key = keyed.concurrency_key
+        and key_claims.concurrency_key = job.concurrency_key
         and key_claims.claimed_at between #{queue.windowStartMs} and #{queue.windowEndMs})
   </sql>
 
-  <sql id="candidate_columns">seq, <include refid="key"/> as concurrency_key, priority, run_at, octet_length(payload) as bytes</sql>
+  <sql id="candidate_columns">
+    seq, <include refid="key"/> as concurrency_key, priority, run_at, <include refid="dev.agwp.server.job.store.JobMapper.payload_bytes"/> as bytes
+  </sql>
 
   <!-- The case keeps the database from reading the backlog in job_claim_order. -->
   <select id="expiredClaims" resultType="dev.agwp.server.queue.fair.FairMapper$Expired" affectData="true" flushCache="true">
     select <include refid="candidate_columns"/>, lease_expires_at,
            <include refid="recent_claims"/> as recent_claims
-      from job as keyed
+      from job
      where queue = #{queue.name}
        and state = 'claimed'
        and case when claimable then lease_expires_at &lt;= #{queue.nowMs} and attempts_used &lt; max_attempts else false end
@@ -111,7 +113,7 @@
                       order by priority desc, run_at, seq
                       limit 1), 0) as next_seq,
            <include refid="recent_claims"/> as recent_claims
-      from (select step, walked, walked as concurrency_key from walk where walked is not null) as keyed
+      from (select step, walked, walked as concurrency_key from walk where walked is not null) as job
      order by step
   </select>
 

@@ -49,10 +49,10 @@ final class DependenciesTest {
     assertThat(api.get("/v1/queues/q").ok().has("oldest_claimable_age_seconds")).isFalse();
 
     // As retention does.
-    database.change("delete from job where state = 'succeeded'");
+    database.deleteJobs("state = 'succeeded'");
     api.call("complete", ids.get(2), "w").ok();
     assertThat(api.claim("w", Api.SOON).findValuesAsText("name")).containsExactly("release");
-    database.change("delete from job");
+    database.deleteJobs("true");
     assertThat(database.number("select count(*) from job_dependency")).isZero();
   }
 
@@ -144,7 +144,7 @@ final class DependenciesTest {
     JsonNode first = api.post("/v1/jobs", release).ok();
     api.call("complete", lint, "w").ok();
 
-    database.change("delete from job where state = 'succeeded'");
+    database.deleteJobs("state = 'succeeded'");
 
     assertThat(api.post("/v1/jobs", release).ok().get("job_id")).isEqualTo(first.get("job_id"));
     api.post("/v1/jobs", job("another", lint)).refused(400, "invalid_argument");

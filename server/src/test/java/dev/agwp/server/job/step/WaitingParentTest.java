@@ -170,7 +170,7 @@ final class WaitingParentTest {
     api.retry(parent.jobId()).ok();
     StepCalls resumed = parent.resume();
     assertThat(resumed.find("split").ok().findValuesAsText("job_id")).containsExactly(child);
-    database.change("delete from job where job_id = '" + child + "'");
+    database.deleteJobs("job_id = '" + child + "'");
     assertThat(resumed.find("split").json().get("reason").asText()).isEqualTo("removed");
   }
 

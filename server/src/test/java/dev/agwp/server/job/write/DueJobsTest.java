@@ -43,8 +43,8 @@ final class DueJobsTest {
   private final Bookmarks bookmarks = new Bookmarks(opened);
   private final JobWrites writes = new JobWrites(new ValidatedChanges(), limited, bookmarks, signals,
       new JobMeters(metrics, new QueueActivity()), jobId -> {});
-  private final DueJobs watch = new DueJobs(opened, writes, signals, metrics.counter("expired"));
-  private final DuePortions portions = writes.duePortions();
+  private final DueJobs watch = new DueJobs(opened, writes);
+  private final DuePortions portions = writes.due().portions();
   private final int usual = portions.ofClaim();
 
   @BeforeEach

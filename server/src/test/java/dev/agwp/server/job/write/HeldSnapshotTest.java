@@ -94,8 +94,8 @@ final class HeldSnapshotTest {
     holder = database.connect();
     holder.createStatement().execute("begin isolation level repeatable read; select count(*) from job");
     enqueue(GONE, priority);
-    database.change("update job set claimable = false, state = 'claimed', due_at = run_at, lease_expires_at = run_at, claimed_by = 'local|w';"
-        + "update job set state = 'cancelled', due_at = null, lease_expires_at = null, finished_at = updated_at");
+    database.change("update job set claimable = false, state = 'claimed', recheck_at = run_at, lease_expires_at = run_at, claimed_by = 'local|w';"
+        + "update job set state = 'cancelled', recheck_at = null, lease_expires_at = null, finished_at = updated_at");
   }
 
   private void awaitBookmarks(int queues) {

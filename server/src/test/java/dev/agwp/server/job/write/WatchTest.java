@@ -174,14 +174,14 @@ final class WatchTest {
 
   @Test
   void what_is_due_is_looked_for_from_the_first_job_on_that_still_is() {
-    database.change(enqueue("a", "q", 0, "1") + ";" + enqueue("b", "q", 0, "2") + "; update job set claimable = false, due_at = run_at");
+    database.change(enqueue("a", "q", 0, "1") + ";" + enqueue("b", "q", 0, "2") + "; update job set claimable = false, recheck_at = run_at");
     Watch watch = new Watch(opened, now());
     assertThat(look(watch, List.of()).dueAtMin()).isEqualTo(1);
 
-    database.change("update job set due_at = null where job_id = 'a'");
+    database.change("update job set recheck_at = null where job_id = 'a'");
     assertThat(look(watch, List.of()).dueAtMin()).isEqualTo(2);
 
-    database.change("update job set due_at = " + NOW + " + 60000");
+    database.change("update job set recheck_at = " + NOW + " + 60000");
     long before = now();
     assertThat(look(watch, List.of()).dueAtMin()).isBetween(before - 1_000, now());
   }

@@ -1,12 +1,13 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
-<mapper namespace="dev.agwp.server.job.deadline.DeadlineMapper">
+<mapper namespace="dev.agwp.server.job.store.DeadlineMapper">
 
   <!-- The subquery reads the clock once, so that the index can be used. -->
   <sql id="has_passed">start_by &lt;= (select <include refid="dialect.now_ms"/>)</sql>
 
   <insert id="add">
-    insert into job_deadline (start_by, job_id) values (#{startBy}, #{jobId})
+    insert into job_deadline (start_by, job_id)
+    select cast(value->>'start_by' as bigint), value->>'job_id' from <include refid="dialect.rows"/>
   </insert>
 
   <select id="anyPassed" resultType="boolean">
@@ -31,26 +32,6 @@
     delete from job_deadline
      where <include refid="is_taken"/>
     returning job_id
-  </select>
-
-  <!-- A released claim leaves attempts_used at 0, and a claim by a server before 1.7.0 leaves claimed_at null. -->
-  <select id="expire" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
-    with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
-    update job
-       set state = 'dead',
-           claimable = false,
-           due_at = null,
-           error_reason = 'not_started',
-           error_message = 'No worker claimed the job before its start_by.',
-           error_at = now_ms,
-           finished_at = now_ms,
-           updated_at = now_ms
-      from clock
-     where job_id = #{jobId}
-       and state = 'queued'
-       and attempts_used = 0
-       and claimed_at is null
-    returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </select>
 
 </mapper>

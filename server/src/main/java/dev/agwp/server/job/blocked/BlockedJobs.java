@@ -1,14 +1,16 @@
-package dev.agwp.server.job.graph;
+package dev.agwp.server.job.blocked;
 
-import dev.agwp.server.job.write.JobEvents;
+import dev.agwp.server.job.graph.DependencyMapper;
+import dev.agwp.server.job.store.Cancellation;
+import dev.agwp.server.job.store.StateMapper;
 import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
 import dev.agwp.server.waiting.DatabaseWork;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -28,7 +30,7 @@ public final class BlockedJobs extends DatabaseWork {
 
   @Override
   public void start() {
-    writes.onDependenciesChanged(this::wake);
+    writes.wakeups().onDependenciesChanged(this::wake);
     super.start();
   }
 
@@ -49,13 +51,23 @@ public final class BlockedJobs extends DatabaseWork {
   private boolean settle(Transaction tx) {
     DependencyMapper dependencies = DependencyMapper.of(tx);
     List<DependencyMapper.Ended> ended = dependencies.takeUnsettled(SETTLED_MAX);
-    Map<String, DependencyMapper.Ended> firstFailures = new LinkedHashMap<>();
+    Map<String, DependencyMapper.Ended> firstFailures = new HashMap<>();
     ended.stream().filter(each -> !each.endedAs().equals("passed")).forEach(each -> firstFailures.putIfAbsent(each.jobId(), each));
-    writes.changed(tx, firstFailures.values().stream()
-        .map(each -> dependencies.cancel(each.jobId(), "This job depends on job " + each.afterId() + ", which finished as " + each.endedAs() + "."))
-        .filter(Objects::nonNull).map(JobEvents::dependencyFailed).toList());
-    writes.mayBeClaimable(tx,
-        ended.stream().map(DependencyMapper.Ended::jobId).distinct().map(dependencies::unblock).filter(Objects::nonNull).toList());
+    List<Cancellation> cancellations = new ArrayList<>();
+    List<Long> ready = new ArrayList<>();
+    for (DependencyMapper.Blocked job : dependencies.blockedAmong(ended.stream().map(DependencyMapper.Ended::jobId).toArray(String[]::new))) {
+      DependencyMapper.Ended failure = firstFailures.get(job.jobId());
+      if (failure != null && job.queued() && job.policy().equals("cancel")) {
+        cancellations.add(Cancellation.dependencyFailed(job.jobId(), failure.afterId(), failure.endedAs()));
+      } else if (!job.anyUnfinished() && (!job.anyFailed() || (job.queued() && job.policy().equals("run")))) {
+        // A cancelled job stays blocked unless all its dependencies have passed, because they may be retried with it.
+        ready.add(job.seq());
+      }
+    }
+    writes.cancel(tx, cancellations);
+    if (!ready.isEmpty()) {
+      writes.wakeups().queued(tx, StateMapper.of(tx).unblock(ready.toArray(Long[]::new)));
+    }
     return ended.size() == SETTLED_MAX;
   }
 }
