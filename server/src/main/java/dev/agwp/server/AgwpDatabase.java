@@ -7,6 +7,7 @@ import dev.agwp.server.attestation.KeyMapper;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.gate.resource.GateMapper;
+import dev.agwp.server.job.SearchIndexes;
 import dev.agwp.server.job.artifact.ArtifactMapper;
 import dev.agwp.server.job.bulk.JobChangeMapper;
 import dev.agwp.server.job.graph.DependencyMapper;
@@ -34,6 +35,7 @@ import dev.agwp.server.lease.LeaseMapper;
 import dev.agwp.server.lease.integration.IntegrationMapper;
 import dev.agwp.server.operations.DatabaseMapper;
 import dev.agwp.server.operations.SchemaMapper;
+import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.AfterCommit;
 import dev.agwp.server.queue.CountMapper;
 import dev.agwp.server.queue.HistoryMapper;
@@ -42,9 +44,11 @@ import dev.agwp.server.queue.KnownQueues;
 import dev.agwp.server.queue.NewQueues;
 import dev.agwp.server.queue.QueueMapper;
 import dev.agwp.server.queue.fair.FairMapper;
+import dev.agwp.server.queue.fair.KeyIndex;
 import dev.agwp.server.retention.RetentionMapper;
 import dev.agwp.server.schedule.ScheduleMapper;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.DatabaseKind;
 import dev.agwp.server.storage.PoolSize;
 import dev.agwp.server.storage.Tables;
 import dev.agwp.server.webhook.WebhookMapper;
@@ -52,9 +56,14 @@ import dev.agwp.server.worker.ToolchainMapper;
 import dev.agwp.server.worker.WorkerMapper;
 import java.util.List;
 import java.util.Map;
+import org.apache.ibatis.exceptions.PersistenceException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The database with the tables of all packages, and those of them that have a part in the end of its transactions. */
 public final class AgwpDatabase {
+  private static final Logger LOG = LoggerFactory.getLogger(AgwpDatabase.class);
+
   private AgwpDatabase() {}
 
   /**
@@ -69,7 +78,21 @@ public final class AgwpDatabase {
 
   /** As {@link #open(String)}, with at most this many connections to PostgreSQL. */
   public static Database open(String url, int poolSize) {
-    return Database.open(url, tables(), new PoolSize(poolSize));
+    Database database = Database.open(url, tables(), new PoolSize(poolSize));
+    if (database.kind() == DatabaseKind.SQLITE) {
+      completeOptionalIndexes(database, url);
+    }
+    return database;
+  }
+
+  /** An SQLite migration that rebuilds a table loses its optional indexes, and cannot create an index conditionally. */
+  private static void completeOptionalIndexes(Database database, String url) {
+    try {
+      new KeyIndex(database, url).complete();
+      new SearchIndexes(database, url).complete();
+    } catch (ApiException | PersistenceException failed) {
+      LOG.warn("could not rebuild the optional indexes; run agwp-server index: {}", failed.getMessage());
+    }
   }
 
   /**

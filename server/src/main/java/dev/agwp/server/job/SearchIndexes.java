@@ -34,6 +34,13 @@ public final class SearchIndexes {
     }
   }
 
+  /** Rebuilds the indexes of an SQLite database that has only some of them. */
+  public void complete() {
+    if (database.read(tx -> SearchMapper.of(tx).hasTextTable())) {
+      create();
+    }
+  }
+
   /**
    * Removes what there is of them.
    *

@@ -2,17 +2,10 @@
 <!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
 <mapper namespace="dev.agwp.server.operations.DatabaseMapper">
 
-  <!-- By name, since an application may have its own tables in the same schema. PostgresSetUpTest tells when one of ours is not named. -->
+  <!-- By name, because an application can have its own tables in the same schema. -->
   <sql id="is_ours">
-    relname in (
-      'enqueue_request', 'job_deadline', 'job_sequence', 'sequence_member', 'job_step', 'job_child', 'orphaned_child', 'fair_cursor', 'key_claims',
-      'gate', 'job_artifact', 'job_artifact_chunk', 'job_attempt_error', 'job_log_chunk', 'queue_history', 'reusable_result', 'job_definition',
-      'access_token', 'attestation', 'attestation_fault', 'attestation_key', 'audit_cut', 'audit_event', 'audit_head',
-      'audit_segment', 'had_archive', 'integration', 'integration_path', 'job', 'job_change',
-      'job_count', 'job_count_change', 'job_dependency', 'job_label', 'late_job', 'late_job_watch',
-      'lease', 'lease_path', 'lease_repo', 'lease_ticket', 'lease_ticket_path', 'queue', 'queue_claims', 'removed_up_to', 'retention_turn',
-      'kept_key', 'restore_guard', 'schedule', 'schema_history', 'unfenced_call', 'webhook', 'worker',
-      'worker_toolchain')
+    <bind name="ourTables" value="@dev.agwp.server.operations.SchemaFile@postgresqlTables()"/>
+    (relname = 'schema_history' or relname = any (#{ourTables,typeHandler=dev.agwp.server.storage.Arrays}))
   </sql>
 
   <select id="sizes" resultType="dev.agwp.server.operations.SizeRow" databaseId="postgresql">
@@ -177,8 +170,7 @@
                       and oid = to_regclass('job_ended_change') and relreplident = 'd') as counts_are_published,
            (select string_agg(relname, ', ' order by relname)
               from ours
-             where not case when relkind = 'S' then has_sequence_privilege(oid, 'usage, update')
-                            when relkind = 'v' or relname = 'schema_history' then has_table_privilege(oid, 'select')
+             where not case when relname = 'schema_history' then has_table_privilege(oid, 'select')
                             else has_table_privilege(oid, 'select') and has_table_privilege(oid, 'insert')
                                  and (relname in ('audit_event', 'audit_cut')
                                       or has_table_privilege(oid, 'update') and (relname = 'audit_head' or has_table_privilege(oid, 'delete')))

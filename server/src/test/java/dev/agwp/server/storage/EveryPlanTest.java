@@ -34,7 +34,8 @@ final class EveryPlanTest {
           "job_sequence", "sequence_member", "job_step", "job_child", "job_rerun", "key_claims");
   /** The first ones store rows from arrays, whose type no plan knows without them. Searches have {@link SearchIndexesTest}. */
   private static final Set<String> NOT_EXPLAINED =
-      Set.of("AttestationMapper.store", "AuditMapper.seal", "SearchMapper.search", "SearchMapper.searchedTo", "SearchMapper.lockFound");
+      Set.of("AttestationMapper.store", "AuditMapper.seal", "SearchMapper.search", "SearchMapper.searchedTo", "SearchMapper.lockFound",
+          "SearchMapper.indexText", "SearchMapper.deleteText");
   private static final List<String> AT_AN_END = List.of("AuditMapper.removeCut audit_event_pkey", "SearchMapper.lastSeq job_pkey",
       "DependencyMapper.anyUnsettled job_dependency_unsettled", "DependencyMapper.takeUnsettled job_dependency_unsettled",
       "FairMapper.find job_pkey", "DatabaseMapper.raiseSequences job_pkey", "DatabaseMapper.sequencesBehind job_pkey",

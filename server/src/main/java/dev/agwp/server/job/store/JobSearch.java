@@ -31,11 +31,14 @@ public record JobSearch(
 
   /** A shorter text is in no index. */
   private static final int TRIGRAM = 3;
+  /** The index job_definition_id_end has this many characters of each ID. */
+  private static final int ID_END_LENGTH = 4;
 
   /**
    * What is asked of one index.
    *
-   * @param by {@code queue}, {@code label}, {@code parent}, {@code rerun}, {@code halting}, {@code worker}, {@code outcome}, {@code error_reason} or {@code text}
+   * @param by {@code queue}, {@code label}, {@code parent}, {@code rerun}, {@code halting}, {@code type}, {@code id_end}, {@code worker},
+   *     {@code outcome}, {@code error_reason} or {@code text}
    * @param value null for all queues
    */
   public record LookUp(String by, String value) {}
@@ -103,6 +106,13 @@ public record JobSearch(
     }
     if (Boolean.TRUE.equals(identifiers.haltsSequence())) {
       all.add(0, new LookUp("halting", null));
+    }
+    String idSuffix = identifiers.idSuffix();
+    if (idSuffix != null && idSuffix.length() >= ID_END_LENGTH) {
+      all.add(0, new LookUp("id_end", idSuffix.substring(idSuffix.length() - ID_END_LENGTH)));
+    }
+    if (identifiers.type() != null) {
+      all.add(new LookUp("type", identifiers.type()));
     }
     if (jobs.hasSearchIndexes()) {
       String longEnough = byText && text != null && text.codePointCount(0, text.length()) >= TRIGRAM ? text : null;

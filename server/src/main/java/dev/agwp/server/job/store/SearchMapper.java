@@ -45,6 +45,15 @@ public interface SearchMapper {
   /** Whether {@code agwp-server index} has made all of its indexes. */
   boolean hasSearchIndexes();
 
+  /** SQLite only. */
+  boolean hasTextTable();
+
+  /** SQLite only; see {@link TextIndex}. */
+  void indexText(@Param("ids") Long[] seqs);
+
+  /** SQLite only; see {@link TextIndex}. */
+  void deleteText(@Param("ids") Long[] seqs);
+
   /** The last job that {@link #search} looks at when it finds less than it may; null when there is none behind it. */
   Long searchedTo(@Param("lookUp") JobSearch.LookUp lookUp, @Param("queue") String queue, @Param("states") List<String> states,
       @Param("fromSeq") long fromSeq, @Param("beforeSeq") long beforeSeq, @Param("jobsMax") int jobsMax);

@@ -19,6 +19,7 @@ import dev.agwp.server.job.store.NewJob;
 import dev.agwp.server.job.store.OfHolder;
 import dev.agwp.server.job.store.RemovalMapper;
 import dev.agwp.server.job.store.StateMapper;
+import dev.agwp.server.job.store.TextIndex;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.AfterCommit;
 import dev.agwp.server.queue.JobCounts;
@@ -143,6 +144,7 @@ public final class JobWrites {
     List<Event> events = jobs.stream().map(eventOf).toList();
     events.forEach(event -> AuditLog.add(tx, event));
     listener.changed(tx, events);
+    TextIndex.update(tx, jobs);
     limited.freed(tx, events.stream().filter(event -> !EventKind.JOB_HEARTBEAT.word().equals(event.text(Field.KIND)))
         .map(event -> event.text(Field.QUEUE)).toList());
     wakeups.queued(tx, jobs);
@@ -214,6 +216,7 @@ public final class JobWrites {
   /** Deletes the rest of finished jobs whose rows in job the transaction has deleted, except their attestations. */
   public static void deleted(Transaction tx, List<JobHeader> jobs) {
     RemovalMapper.of(tx).deleteRest(jobs);
+    TextIndex.delete(tx, jobs);
     for (JobHeader job : jobs) {
       JobCounts.addJobs(tx, job.queue(), -1);
       JobCounts.addFinished(tx, job.queue(), job.result(), -1);

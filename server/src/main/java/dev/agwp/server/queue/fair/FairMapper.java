@@ -34,6 +34,8 @@ public interface FairMapper {
 
   boolean hasIndex();
 
+  boolean isAnyFair();
+
   /** On PostgreSQL, this statement cannot run in a transaction. */
   int createIndex();
 

@@ -56,6 +56,13 @@ public final class KeyIndex {
     }
   }
 
+  /** Builds the index if a queue is fair and the index is missing. */
+  public void complete() {
+    if (!exists(Deadline.NONE) && database.read(tx -> FairMapper.of(tx).isAnyFair())) {
+      build();
+    }
+  }
+
   private boolean exists(Deadline deadline) {
     return database.read(deadline, tx -> FairMapper.of(tx).hasIndex());
   }

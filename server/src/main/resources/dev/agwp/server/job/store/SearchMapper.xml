@@ -115,6 +115,40 @@
      where job_text match '"' || replace(lower(#{lookUp.value}), '"', '""') || '"' and rowid &lt; #{beforeSeq}
   </sql>
 
+  <!-- SQLite's text index. A stale entry is harmless, because a search checks each job again. The text is that of create_indexes.sql. -->
+  <insert id="indexText" databaseId="sqlite">
+    insert or replace into job_text (rowid, told)
+    select seq, lower(coalesce(summary, '') || ' ' || coalesce(error_reason, '') || ' ' || coalesce(error_message, ''))
+      from job
+     where seq <include refid="dialect.is_among_ids"/>
+       and coalesce(summary, error_reason, error_message) is not null
+  </insert>
+
+  <delete id="deleteText" databaseId="sqlite">
+    delete from job_text where rowid <include refid="dialect.is_among_ids"/>
+  </delete>
+
+  <select id="hasTextTable" resultType="boolean" databaseId="sqlite">
+    select count(*) = 1 from sqlite_schema where name = 'job_text'
+  </select>
+
+  <sql id="is_in_any_block" databaseId="postgresql">= any (array(select number from block))</sql>
+  <sql id="is_in_any_block" databaseId="sqlite">in (select number from block)</sql>
+
+  <!-- One probe of job_definition_id_end for each block that has jobs. -->
+  <sql id="with_id_end">
+    with recursive block (number) as (
+      select (select seq / 65536 from job_definition where seq &lt; #{beforeSeq} order by seq desc limit 1)
+       union all
+      select (select seq / 65536 from job_definition where seq &lt; number * 65536 order by seq desc limit 1) from block where number is not null
+    )
+    select seq + 0 as seq
+      from job_definition
+     where seq / 65536 <include refid="is_in_any_block"/>
+       and substr(job_id, length(job_id) - 3) = #{lookUp.value}
+       and seq + 0 &lt; #{beforeSeq}
+  </sql>
+
   <!-- The jobs that a page of a search looks at: the newest that one index has. The expressions are those of create_indexes.sql. -->
   <sql id="looked_at">
     looked_at as materialized (
@@ -131,6 +165,10 @@
           </when>
           <when test="lookUp.by == 'rerun'">select seq from job_definition where options->>'rerun_of' is not null and seq &lt; #{beforeSeq}</when>
           <when test="lookUp.by == 'halting'">select seq from sequence_member where status = 'halted' and seq &lt; #{beforeSeq}</when>
+          <when test="lookUp.by == 'type'">
+            select seq + 0 as seq from job_definition where options->>'type' = #{lookUp.value} and seq + 0 &lt; #{beforeSeq}
+          </when>
+          <when test="lookUp.by == 'id_end'"><include refid="with_id_end"/></when>
           <when test="lookUp.by == 'text'"><include refid="with_text"/></when>
           <when test="lookUp.by != 'queue'">
             select seq + 0 as seq

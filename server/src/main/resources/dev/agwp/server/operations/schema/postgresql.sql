@@ -164,7 +164,7 @@ create table job (
   queue text not null,
   state text not null,
   claimable boolean not null,
-  due_at bigint,
+  recheck_at bigint,
   priority integer not null,
   run_at bigint not null,
   attempts bigint not null default 0,
@@ -189,122 +189,24 @@ create table job (
   error_at bigint,
   unique_key text,
   subject_digest text,
-  payload text not null,
   attestation_key_id text,
   concurrency_key text,
   traceparent text,
   claimed_at bigint,
   claimed_number bigint,
   measured_ms bigint,
-  labels text,
-  options jsonb,
+  in_sequence boolean not null default false,
+  timeout_seconds bigint,
   linked boolean,
-  blocked boolean,
-  primary key (seq),
-  unique (job_id)
+  blocked_by text,
+  expired_attempt bigint,
+  primary key (seq)
 );
 create index job_by_state on job (queue, state, seq);
 create index job_claim_order on job (queue, priority desc, run_at, seq) where claimable;
 create unique index job_claim_request on job (claimed_by, claim_request_id, claim_position) where claim_request_id is not null and state = 'claimed';
-create index job_due on job (due_at) where due_at is not null;
+create index job_due on job (recheck_at) where recheck_at is not null;
 create unique index job_unique_key on job (queue, unique_key) where unique_key is not null and (state = any (array['queued', 'claimed']));
-create or replace function add_job_labels() returns trigger language plpgsql as $$
-  begin insert into job_label (label, seq) select label, new.seq from unnest(string_to_array(new.labels, ',')) as label; return null; end $$;
-create or replace function count_ended_job() returns trigger language plpgsql as $$
-  begin if new.state = 'succeeded' and new.outcome = 'failed' then insert into job_ended_change (queue, state, jobs) values (new.queue, new.state, 1),
-  (new.queue, 'failed', 1); else insert into job_ended_change (queue, state, jobs) values (new.queue, new.state, 1); end if; return null; end $$;
-create or replace function count_job_of_another_queue() returns trigger language plpgsql as $$
-  begin insert into job_ended_change (queue, state, jobs) values (old.queue, 'all', -1), (new.queue, 'all', 1); if old.state = new.state and new.state
-  in ('succeeded', 'dead', 'cancelled') then insert into job_ended_change (queue, state, jobs) values (old.queue, old.state, -1), (new.queue,
-  new.state, 1); if old.state = 'succeeded' and old.outcome = 'failed' then insert into job_ended_change (queue, state, jobs) values (old.queue,
-  'failed', -1), (new.queue, 'failed', 1); end if; end if; return null; end $$;
-create or replace function count_removed_jobs() returns trigger language plpgsql as $$
-  begin insert into job_ended_change (queue, state, jobs) select queue, state, -count(*) from removed
-  where state in ('succeeded', 'dead', 'cancelled') group by queue, state union all select queue, 'failed', -count(*) from removed
-  where state = 'succeeded' and outcome = 'failed' group by queue union all select queue, 'all', -count(*) from removed group by queue; return null;
-  end $$;
-create or replace function count_revived_job() returns trigger language plpgsql as $$
-  begin insert into job_ended_change (queue, state, jobs) values (old.queue, old.state, -1); if old.state = 'succeeded' and old.outcome = 'failed'
-  then insert into job_ended_change (queue, state, jobs) values (old.queue, 'failed', -1); end if; return null; end $$;
-create or replace function count_stored_job() returns trigger language plpgsql as $$
-  begin insert into job_ended_change (queue, state, jobs) values (new.queue, 'all', 1); return null; end $$;
-create or replace function delete_job_artifacts() returns trigger language plpgsql as $$ begin delete from job_artifact_chunk
-  where seq = old.seq; delete from job_artifact where seq = old.seq; return null; end $$;
-create or replace function delete_job_logs() returns trigger language plpgsql as $$ begin delete from job_log_chunk
-  where seq = old.seq; delete from job_attempt_error where seq = old.seq; return null; end $$;
-create or replace function delete_job_steps() returns trigger language plpgsql as $$ begin delete from job_step
-  where seq = old.seq; if found then delete from job_child where seq = old.seq; end if; return null; end $$;
-create or replace function delete_reusable_result() returns trigger language plpgsql as $$ begin delete from reusable_result
-  where seq = old.seq; return null; end $$;
-create or replace function forget_ended_jobs() returns trigger language plpgsql as $$
-  begin delete from job_ended; delete from job_ended_change; return null; end $$;
-create or replace function note_late_job() returns trigger language plpgsql as $$ declare now_ms bigint := extract(epoch from clock_timestamp()) *
-  1000; begin if current_setting('transaction_isolation') <> 'read committed' or exists (select from late_job_watch
-  where until >= now_ms) then insert into late_job (queue, priority, noted_at, run_at, seq) values (new.queue, new.priority, now_ms, new.run_at,
-  new.seq); end if; return null; end $$;
-create or replace function note_linked_job() returns trigger language plpgsql as $$ declare member_key text := new.options->'sequence'->>'key';
-  has_waited boolean := new.options->'policy_before_wait' is not null; previous_id text;
-  begin update job_dependency set ended_as = case when new.finished_at is not null then coalesce(new.outcome, new.state) end, unsettled =
-  new.finished_at is not null where after_id = new.job_id and coalesce(new.finished_at, old.finished_at) is not null; update job set claimable = false
-  where seq = new.seq and new.blocked and new.claimable; if new.blocked and new.state = 'queued' and new.options->>'on_dependency_failure' = 'run'
-  then update job_dependency set unsettled = ended_as is not null
-  where job_id = new.job_id; elsif new.blocked and new.state = 'queued' then update job_dependency set unsettled = false
-  where job_id = new.job_id and unsettled and ended_as <> 'passed'; end if; if has_waited and new.blocked and new.state = 'cancelled' then insert into
-  orphaned_child select after_id, job_id from job_dependency
-  where job_id = new.job_id and ended_as is null on conflict do nothing; end if; if member_key is null or (old.finished_at is null) = (new.finished_at
-  is null) then return null; end if; if new.blocked then previous_id := lock_previous_member(new.queue, member_key, new.seq); end if; if
-  new.finished_at is not null then delete from sequence_member
-  where queue = new.queue and sequence_key = member_key and seq = new.seq; update job_dependency set after_id = previous_id, ended_as = null,
-  unsettled = false where previous_id is not null and after_id = new.job_id and job_id = (select job_id from sequence_member
-  where queue = new.queue and sequence_key = member_key and seq > new.seq order by seq limit 1); update job_dependency set after_id = ''
-  where job_id = new.job_id and new.blocked and new.options->'after' is null and not has_waited; else insert into sequence_member values (new.queue,
-  member_key, new.seq, new.job_id, new.updated_at); update job_dependency set after_id = coalesce(previous_id, after_id), ended_as = case when
-  previous_id is null then coalesce(ended_as, 'cancelled') end, unsettled = previous_id is null
-  where job_id = new.job_id and new.blocked and new.options->'after' is null and not has_waited; end if; return null; end $$;
-create or replace function note_rerun() returns trigger language plpgsql as $$
-  begin if tg_op = 'INSERT' then insert into job_rerun (seq) values (new.seq) on conflict do nothing; else delete from job_rerun
-  where seq = old.seq; end if; return null; end $$;
-create or replace function record_attempt_error() returns trigger language plpgsql as $$
-  begin insert into job_attempt_error (seq, attempt, error_reason, error_message, error_at) values (old.seq, old.attempts, new.error_reason,
-  new.error_message, coalesce(new.error_at, new.updated_at)) on conflict do nothing; return null; end $$;
-create or replace function record_expired_attempt() returns trigger language plpgsql as $$
-  begin insert into job_attempt_error (seq, attempt, error_reason, error_message, error_at) values (old.seq, old.attempts, 'lease_expired', 'The lease
-  expired.', coalesce(old.lease_expires_at, new.updated_at)) on conflict do nothing; return null; end $$;
-create or replace function remove_job_dependencies() returns trigger language plpgsql as $$ declare member_key text :=
-  old.options->'sequence'->>'key'; begin delete from job_dependency
-  where job_id = old.job_id; if member_key is not null then delete from sequence_member
-  where queue = old.queue and sequence_key = member_key and seq = old.seq; delete from job_sequence
-  where queue = old.queue and sequence_key = member_key and last_seq = old.seq; end if; return null; end $$;
-create or replace function remove_job_labels() returns trigger language plpgsql as $$ begin delete from job_label
-  where label = any (string_to_array(old.labels, ',')) and seq = old.seq; return null; end $$;
-create trigger job_artifacts_deleted after delete on job for each row when (old.attempts > 0) execute function delete_job_artifacts();
-create trigger job_attempt_failed after update of error_at on job for each row when (old.state = 'claimed' and (new.state = any (array['queued',
-  'dead'])) and new.error_reason is not null) execute function record_attempt_error();
-create trigger job_attempt_replaced after update of attempts on job for each row when (old.state = new.state and old.state = 'claimed' and
-  old.attempts < new.attempts) execute function record_expired_attempt();
-create trigger job_changed_queue after update of queue on job for each row when (old.queue <> new.queue)
-  execute function count_job_of_another_queue();
-create trigger job_ended after update of state on job for each row when ((new.state = any (array['succeeded', 'dead', 'cancelled'])) and old.state <>
-  new.state and coalesce(new.claim_position <> (- coalesce(old.claim_position, 1)), true)) execute function count_ended_job();
-create trigger job_labelled after insert on job for each row when (new.labels is not null) execute function add_job_labels();
-create trigger job_late after insert or update of claimable, queue, priority, run_at on job for each row when (new.claimable and new.run_at::double
-  precision < (date_part('epoch', clock_timestamp()) * 1000::double precision - 100::double precision)) execute function note_late_job();
-create trigger job_linked after update of state on job for each row when (new.linked and old.state <> new.state) execute function note_linked_job();
-create trigger job_logs_deleted after delete on job for each row when (old.attempts > 0) execute function delete_job_logs();
-create trigger job_removed after delete on job referencing old table as removed for each statement execute function count_removed_jobs();
-create trigger job_revived after update of state on job for each row when ((old.state = any (array['succeeded', 'dead', 'cancelled'])) and old.state
-  <> new.state) execute function count_revived_job();
-create trigger job_steps_deleted after delete on job for each row when (old.attempts > 0) execute function delete_job_steps();
-create trigger job_stored after insert on job for each row execute function count_stored_job();
-create trigger job_stored_ended after insert on job for each row when (new.state = any (array['succeeded', 'dead', 'cancelled']))
-  execute function count_ended_job();
-create trigger job_truncated after truncate on job for each statement execute function forget_ended_jobs();
-create trigger job_unlabelled after delete on job for each row when (old.labels is not null) execute function remove_job_labels();
-create trigger job_unlinked after delete on job for each row when (old.linked) execute function remove_job_dependencies();
-create trigger rerun_deleted after delete on job for each row when ((old.options ->> 'rerun_of') is not null) execute function note_rerun();
-create trigger rerun_inserted after insert on job for each row when ((new.options ->> 'rerun_of') is not null) execute function note_rerun();
-create trigger reusable_result_deleted after delete on job for each row when (old.attestation_key_id is not null)
-  execute function delete_reusable_result();
 
 create table job_artifact (
   seq bigint not null,
@@ -365,9 +267,19 @@ create table job_count (
   queue text not null,
   jobs bigint not null,
   succeeded bigint not null,
+  failed bigint not null,
   dead bigint not null,
   cancelled bigint not null,
   primary key (queue)
+);
+
+create table job_count_change (
+  queue text not null,
+  jobs bigint not null,
+  succeeded bigint not null,
+  failed bigint not null,
+  dead bigint not null,
+  cancelled bigint not null
 );
 
 create table job_deadline (
@@ -375,6 +287,19 @@ create table job_deadline (
   job_id text not null,
   primary key (start_by, job_id)
 );
+
+create table job_definition (
+  seq bigint not null,
+  job_id text not null,
+  labels text,
+  options jsonb,
+  payload text not null,
+  primary key (seq),
+  unique (job_id)
+);
+create index job_definition_id_end on job_definition ((seq / 65536), substr(job_id, length(job_id) - 3));
+create index job_definition_rerun on job_definition (seq) where (options ->> 'rerun_of') is not null;
+create index job_definition_type on job_definition ((options ->> 'type'), (seq + 0)) where (options ->> 'type') is not null;
 
 create table job_dependency (
   job_id text not null,
@@ -384,27 +309,9 @@ create table job_dependency (
   primary key (job_id, after_id)
 );
 create index job_dependency_by_after on job_dependency (after_id);
+create index job_dependency_failed on job_dependency (job_id) where ended_as <> 'passed';
+create index job_dependency_open on job_dependency (job_id) where ended_as is null;
 create index job_dependency_unsettled on job_dependency (job_id) where unsettled;
-
-create table job_ended (
-  queue text not null,
-  state text not null,
-  jobs bigint not null,
-  primary key (queue, state)
-);
-create or replace function follow_ended_jobs() returns trigger language plpgsql as $$ declare counted job_ended := coalesce(new, old); more bigint :=
-  coalesce(new.jobs, 0) - coalesce(old.jobs, 0);
-  begin insert into job_count (queue, jobs, succeeded, dead, cancelled) values (counted.queue, case counted.state when 'all' then more else 0 end,
-  case counted.state when 'succeeded' then more else 0 end, case counted.state when 'dead' then more else 0 end, case counted.state when 'cancelled'
-  then more else 0 end) on conflict (queue) do update set jobs = job_count.jobs + excluded.jobs, succeeded = job_count.succeeded + excluded.succeeded,
-  dead = job_count.dead + excluded.dead, cancelled = job_count.cancelled + excluded.cancelled; return null; end $$;
-create trigger job_ended_followed after insert or delete or update on job_ended for each row execute function follow_ended_jobs();
-
-create table job_ended_change (
-  queue text not null,
-  state text not null,
-  jobs bigint not null
-);
 
 create table job_label (
   label text not null,
@@ -419,11 +326,6 @@ create table job_log_chunk (
   weight_before bigint not null,
   data bytea not null,
   primary key (seq, attempt, start_offset)
-);
-
-create table job_rerun (
-  seq bigint not null,
-  primary key (seq)
 );
 
 create table job_sequence (
@@ -645,10 +547,16 @@ create table sequence_member (
   queue text not null,
   sequence_key text not null,
   seq bigint not null,
-  job_id text not null,
   burst_started_at bigint not null,
-  primary key (queue, sequence_key, seq)
+  place bigint not null,
+  halt_on_failure boolean not null default false,
+  status text not null default 'unfinished',
+  primary key (seq)
 );
+create index sequence_member_finished on sequence_member (seq) where status = 'finished';
+create index sequence_member_halted on sequence_member (seq) where status = 'halted';
+create index sequence_member_halted_by_key on sequence_member (queue, sequence_key, place) where status = 'halted';
+create index sequence_member_order on sequence_member (queue, sequence_key, place) where status <> 'finished';
 
 create table unfenced_call (
   queue text not null,

@@ -159,129 +159,49 @@ create table job (
   queue text not null,
   state text not null,
   claimable integer not null,
-  due_at integer,
+  recheck_at integer,
+  blocked_by text,
   priority integer not null,
   run_at integer not null,
   attempts integer not null default 0,
   attempts_used integer not null default 0,
   max_attempts integer not null,
+  timeout_seconds integer,
   claimed_by text,
   lease_expires_at integer,
   claim_request_id text,
   claim_position integer,
+  claimed_at integer,
+  claimed_number integer,
+  expired_attempt integer,
+  measured_ms integer,
   progress integer,
-  status_message text,
   created_at integer not null,
   updated_at integer not null,
   finished_at integer,
   outcome text,
+  linked integer,
+  in_sequence integer not null default false,
+  unique_key text,
+  concurrency_key text,
+  subject_digest text,
+  traceparent text,
+  attestation_digest text,
+  attestation_key_id text,
+  error_reason text,
+  error_at integer,
+  status_message text,
+  log_url text,
+  error_message text,
   summary text,
   result text,
-  log_url text,
-  attestation_digest text,
-  error_reason text,
-  error_message text,
-  error_at integer,
-  unique_key text,
-  subject_digest text,
-  payload text not null,
-  attestation_key_id text,
-  concurrency_key text,
-  traceparent text,
-  claimed_at integer,
-  claimed_number integer,
-  measured_ms integer,
-  labels text,
-  options text,
-  linked integer,
-  blocked integer,
-  primary key (seq),
-  unique (job_id)
+  primary key (seq)
 ) strict;
 create index job_by_state on job (queue, state, seq);
 create index job_claim_order on job (queue, priority desc, run_at, seq) where claimable;
 create unique index job_claim_request on job (claimed_by, claim_request_id, claim_position) where claim_request_id is not null and state = 'claimed';
-create index job_due on job (due_at) where due_at is not null;
+create index job_due on job (recheck_at) where recheck_at is not null;
 create unique index job_unique_key on job (queue, unique_key) where unique_key is not null and state in ('queued', 'claimed');
-create trigger job_artifacts_deleted after delete on job when old.attempts > 0 begin delete from job_artifact_chunk
-  where seq = old.seq; delete from job_artifact where seq = old.seq; end;
-create trigger job_attempt_failed after update of error_at on job when old.state = 'claimed' and new.state in ('queued', 'dead') and new.error_reason
-  is not null
-  begin insert into job_attempt_error (seq, attempt, error_reason, error_message, error_at) values (old.seq, old.attempts, new.error_reason,
-  new.error_message, coalesce(new.error_at, new.updated_at)) on conflict do nothing; end;
-create trigger job_attempt_replaced after update of attempts on job when old.state = new.state and old.state = 'claimed' and old.attempts <
-  new.attempts
-  begin insert into job_attempt_error (seq, attempt, error_reason, error_message, error_at) values (old.seq, old.attempts, 'lease_expired', 'The lease
-  expired.', coalesce(old.lease_expires_at, new.updated_at)) on conflict do nothing; end;
-create trigger job_blocked_retried after update of state on job when new.blocked and new.state = 'queued' and old.state <> 'queued' and
-  new.options->>'on_dependency_failure' <> 'run' begin update job_dependency set unsettled = false
-  where job_id = new.job_id and unsettled and ended_as <> 'passed'; end;
-create trigger job_changed_queue after update of queue on job when old.queue <> new.queue begin update job_ended set jobs = jobs - 1
-  where queue = old.queue and (state = 'all' or state = old.state and state = new.state); insert into job_ended (queue, state, jobs) select new.queue,
-  state, 1 from job_ended
-  where queue = old.queue and (state = 'all' or state = old.state and state = new.state) on conflict (queue, state) do update set jobs = jobs + 1;
-  end;
-create trigger job_clean_up_retried after update of state on job when new.blocked and new.state = 'queued' and new.options->>'on_dependency_failure' =
-  'run' begin update job_dependency set unsettled = ended_as is not null where job_id = new.job_id; end;
-create trigger job_ended after update of state on job when new.state in ('succeeded', 'dead', 'cancelled') and old.state <> new.state
-  begin insert into job_ended (queue, state, jobs) values (new.queue, new.state, 1) on conflict (queue, state) do update set jobs = jobs + 1; end;
-create trigger job_failed after update of state, queue on job when new.outcome = 'failed' or old.outcome = 'failed'
-  begin update job_ended set jobs = jobs - 1
-  where queue = old.queue and state = 'failed' and old.outcome = 'failed' and old.state = 'succeeded'; insert into job_ended (queue, state, jobs)
-  select new.queue, 'failed', 1
-  where new.outcome = 'failed' and new.state = 'succeeded' on conflict (queue, state) do update set jobs = jobs + 1; end;
-create trigger job_gone after delete on job begin update job_ended set jobs = jobs - 1 where queue = old.queue and state = 'all'; end;
-create trigger job_labelled after insert on job when new.labels is not null
-  begin insert into job_label (label, seq) select value, new.seq from json_each('["' || replace(new.labels, ',', '","') || '"]'); end;
-create trigger job_left_sequence after update of state on job when new.linked and old.finished_at is null and new.finished_at is not null and
-  new.options->'sequence' is not null begin delete from sequence_member
-  where queue = new.queue and sequence_key = new.options->'sequence'->>'key' and seq = new.seq; update job_dependency set after_id = previous_id,
-  ended_as = null, unsettled = false from (select job_id as previous_id from sequence_member
-  where queue = new.queue and sequence_key = new.options->'sequence'->>'key' and seq < new.seq order by seq desc limit 1)
-  where new.blocked and after_id = new.job_id and job_id = (select job_id from sequence_member
-  where queue = new.queue and sequence_key = new.options->'sequence'->>'key' and seq > new.seq order by seq limit 1); update job_dependency set
-  after_id = '' where job_id = new.job_id and new.blocked and new.options->'after' is null and new.options->'policy_before_wait' is null; end;
-create trigger job_linked after update of state on job when new.linked and old.state <> new.state
-  begin update job_dependency set ended_as = case when new.finished_at is not null then coalesce(new.outcome, new.state) end, unsettled =
-  new.finished_at is not null where after_id = new.job_id and coalesce(new.finished_at, old.finished_at) is not null; update job set claimable = false
-  where seq = new.seq and new.blocked and new.claimable; end;
-create trigger job_logs_deleted after delete on job when old.attempts > 0 begin delete from job_log_chunk
-  where seq = old.seq; delete from job_attempt_error where seq = old.seq; end;
-create trigger job_orphaned_children after update of finished_at on job when new.blocked and new.state = 'cancelled' and
-  new.options->'policy_before_wait' is not null begin insert or ignore into orphaned_child select after_id, job_id from job_dependency
-  where job_id = new.job_id and ended_as is null; end;
-create trigger job_rejoined_sequence after update of state on job when new.linked and old.finished_at is not null and new.finished_at is null and
-  new.options->'sequence' is not null
-  begin insert into sequence_member values (new.queue, new.options->'sequence'->>'key', new.seq, new.job_id, new.updated_at); update job_dependency
-  set after_id = coalesce(previous_id, after_id), ended_as = case when previous_id is null then coalesce(ended_as, 'cancelled') end, unsettled =
-  previous_id is null from (select (select job_id from sequence_member
-  where queue = new.queue and sequence_key = new.options->'sequence'->>'key' and seq < new.seq order by seq desc limit 1) as previous_id)
-  where job_id = new.job_id and new.blocked and new.options->'after' is null and new.options->'policy_before_wait' is null; end;
-create trigger job_removed after delete on job when old.state in ('succeeded', 'dead', 'cancelled') begin update job_ended set jobs = jobs - 1
-  where queue = old.queue and state = old.state; end;
-create trigger job_removed_failed after delete on job when old.outcome = 'failed' and old.state = 'succeeded'
-  begin update job_ended set jobs = jobs - 1 where queue = old.queue and state = 'failed'; end;
-create trigger job_revived after update of state on job when old.state in ('succeeded', 'dead', 'cancelled') and old.state <> new.state
-  begin update job_ended set jobs = jobs - 1 where queue = old.queue and state = old.state; end;
-create trigger job_sequence_deleted after delete on job when old.linked and old.options->'sequence' is not null begin delete from sequence_member
-  where queue = old.queue and sequence_key = old.options->'sequence'->>'key' and seq = old.seq; delete from job_sequence
-  where queue = old.queue and sequence_key = old.options->'sequence'->>'key' and last_seq = old.seq; end;
-create trigger job_steps_deleted after delete on job when old.attempts > 0 begin delete from job_step where seq = old.seq; delete from job_child
-  where seq = old.seq; end;
-create trigger job_stored after insert on job
-  begin insert into job_ended (queue, state, jobs) values (new.queue, 'all', 1) on conflict (queue, state) do update set jobs = jobs + 1; end;
-create trigger job_stored_ended after insert on job when new.state in ('succeeded', 'dead', 'cancelled')
-  begin insert into job_ended (queue, state, jobs) values (new.queue, new.state, 1) on conflict (queue, state) do update set jobs = jobs + 1; end;
-create trigger job_stored_failed after insert on job when new.outcome = 'failed' and new.state = 'succeeded'
-  begin insert into job_ended (queue, state, jobs) values (new.queue, 'failed', 1) on conflict (queue, state) do update set jobs = jobs + 1; end;
-create trigger job_unlabelled after delete on job when old.labels is not null begin delete from job_label
-  where seq = old.seq and label in (select value from json_each('["' || replace(old.labels, ',', '","') || '"]')); end;
-create trigger job_unlinked after delete on job when old.linked begin delete from job_dependency where job_id = old.job_id; end;
-create trigger rerun_deleted after delete on job when old.options->>'rerun_of' is not null begin delete from job_rerun where seq = old.seq; end;
-create trigger rerun_inserted after insert on job when new.options->>'rerun_of' is not null
-  begin insert into job_rerun (seq) values (new.seq) on conflict do nothing; end;
-create trigger reusable_result_deleted after delete on job when old.attestation_key_id is not null begin delete from reusable_result
-  where seq = old.seq; end;
 
 create table job_artifact (
   seq integer not null,
@@ -342,16 +262,39 @@ create table job_count (
   queue text not null,
   jobs integer not null,
   succeeded integer not null,
+  failed integer not null,
   dead integer not null,
   cancelled integer not null,
   primary key (queue)
 ) strict, without rowid;
+
+create table job_count_change (
+  queue text not null,
+  jobs integer not null,
+  succeeded integer not null,
+  failed integer not null,
+  dead integer not null,
+  cancelled integer not null
+) strict;
 
 create table job_deadline (
   start_by integer not null,
   job_id text not null,
   primary key (start_by, job_id)
 ) strict, without rowid;
+
+create table job_definition (
+  seq integer,
+  job_id text not null,
+  labels text,
+  options text,
+  payload text not null,
+  primary key (seq),
+  unique (job_id)
+) strict;
+create index job_definition_id_end on job_definition ((seq / 65536), (substr(job_id, length(job_id) - 3)));
+create index job_definition_rerun on job_definition (seq) where options->>'rerun_of' is not null;
+create index job_definition_type on job_definition ((options->>'type'), (seq + 0)) where options->>'type' is not null;
 
 create table job_dependency (
   job_id text not null,
@@ -361,30 +304,9 @@ create table job_dependency (
   primary key (job_id, after_id)
 ) strict, without rowid;
 create index job_dependency_by_after on job_dependency (after_id);
+create index job_dependency_failed on job_dependency (job_id) where ended_as <> 'passed';
+create index job_dependency_open on job_dependency (job_id) where ended_as is null;
 create index job_dependency_unsettled on job_dependency (job_id) where unsettled;
-
-create table job_ended (
-  queue text not null,
-  state text not null,
-  jobs integer not null,
-  primary key (queue, state)
-) strict, without rowid;
-create trigger job_ended_added after insert on job_ended
-  begin insert into job_count (queue, jobs, succeeded, dead, cancelled) values (new.queue, new.jobs * (new.state = 'all'), new.jobs * (new.state =
-  'succeeded'), new.jobs * (new.state = 'dead'), new.jobs * (new.state = 'cancelled')) on conflict (queue) do update set jobs = jobs + excluded.jobs,
-  succeeded = succeeded + excluded.succeeded, dead = dead + excluded.dead, cancelled = cancelled + excluded.cancelled; end;
-create trigger job_ended_changed after update on job_ended
-  begin update job_count set jobs = iif(new.state = 'all', new.jobs, jobs), succeeded = iif(new.state = 'succeeded', new.jobs, succeeded), dead =
-  iif(new.state = 'dead', new.jobs, dead), cancelled = iif(new.state = 'cancelled', new.jobs, cancelled) where queue = new.queue; end;
-create trigger job_ended_dropped after delete on job_ended
-  begin update job_count set jobs = iif(old.state = 'all', 0, jobs), succeeded = iif(old.state = 'succeeded', 0, succeeded), dead = iif(old.state =
-  'dead', 0, dead), cancelled = iif(old.state = 'cancelled', 0, cancelled) where queue = old.queue; end;
-
-create table job_ended_change (
-  queue text not null,
-  state text not null,
-  jobs integer not null
-) strict;
 
 create table job_label (
   label text not null,
@@ -399,11 +321,6 @@ create table job_log_chunk (
   weight_before integer not null,
   data blob not null,
   primary key (seq, attempt, start_offset)
-) strict;
-
-create table job_rerun (
-  seq integer,
-  primary key (seq)
 ) strict;
 
 create table job_sequence (
@@ -618,13 +535,19 @@ create table schedule (
 create index schedule_by_next_at on schedule (next_at) where next_at is not null;
 
 create table sequence_member (
+  seq integer,
   queue text not null,
   sequence_key text not null,
-  seq integer not null,
-  job_id text not null,
   burst_started_at integer not null,
-  primary key (queue, sequence_key, seq)
-) strict, without rowid;
+  place integer not null,
+  halt_on_failure integer not null default false,
+  status text not null default 'unfinished',
+  primary key (seq)
+) strict;
+create index sequence_member_finished on sequence_member (seq) where status = 'finished';
+create index sequence_member_halted on sequence_member (seq) where status = 'halted';
+create index sequence_member_halted_by_key on sequence_member (queue, sequence_key, place) where status = 'halted';
+create index sequence_member_order on sequence_member (queue, sequence_key, place) where status <> 'finished';
 
 create table unfenced_call (
   queue text not null,

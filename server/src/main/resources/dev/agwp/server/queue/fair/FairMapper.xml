@@ -25,6 +25,10 @@
     create index if not exists <include refid="index"/>
   </update>
 
+  <select id="isAnyFair" resultType="boolean">
+    select exists (select 1 from queue where fair)
+  </select>
+
   <update id="enable">
     update queue set fair = true where name = #{queue}
   </update>
