@@ -35,7 +35,8 @@ public final class Damage {
 
   private static String describe(SchemaObject expected, boolean exists, boolean isPostgresql) {
     String problem = expected.label() + (exists ? " differs" : " is missing");
-    String drop = exists ? "drop " + expected.label() + (isPostgresql && expected.kind() == Kind.TRIGGER ? " on " + expected.table() : "") + "; " : "";
+    String ofTable = isPostgresql && expected.kind() == Kind.TRIGGER ? " on " + expected.table() : "";
+    String drop = exists ? "drop " + expected.label() + ofTable + "; " : "";
     String repair = switch (expected.kind()) {
       case TABLE, COLUMN -> "";
       case CONSTRAINT -> isPostgresql ? "alter table " + expected.table() + " add " + expected.definition() : "";

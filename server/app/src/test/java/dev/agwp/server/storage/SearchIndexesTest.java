@@ -42,10 +42,11 @@ final class SearchIndexesTest {
   void one_page_finds_an_old_job_whichever_filter_is_the_rare_one(TestDatabase database) throws SQLException {
     Api api = database.serve();
     String old = failedThenCompleted(api, "Links are broken");
-    database.change("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + JOBS + ") "
-        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload, "
-        + "labels, claimed_by, outcome, error_reason, error_at, summary) "
-        + "select 'j' || n, 'many', 'succeeded', 1 = 0, 0, n, 5, n, n, '{}', 'all', 'a|b|busy', 'passed', 'io', n, 'fine' from numbers");
+    database.insertJobs("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + JOBS + ") "
+        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, "
+        + "claimed_by, outcome, error_reason, error_at, summary) "
+        + "select 'j' || n, 'many', 'succeeded', 1 = 0, 0, n, 5, n, n, 'a|b|busy', 'passed', 'io', n, 'fine' from numbers");
+    database.change("insert into job_label (label, seq) select 'all', seq from job where queue = 'many'");
 
     index(database);
 
@@ -69,9 +70,9 @@ final class SearchIndexesTest {
     Api api = database.serve();
     failedThenCompleted(api, "the secret is tulip");
     // So many that one more fills a page, and one that has neither guess.
-    database.change("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < 10000) "
-        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload, summary) "
-        + "select 'j' || n, 'mine', 'succeeded', 1 = 0, 0, n, 5, n, n, '{}', case when n > 1 then 'tulip daisy' end from numbers");
+    database.insertJobs("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < 10000) "
+        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, summary) "
+        + "select 'j' || n, 'mine', 'succeeded', 1 = 0, 0, n, 5, n, n, case when n > 1 then 'tulip daisy' end from numbers");
     index(database);
     Api mine = api.as(database.aToken("team", new NamePatterns(List.of("mine")), Scope.READ));
 

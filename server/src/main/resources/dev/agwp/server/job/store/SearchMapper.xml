@@ -195,7 +195,9 @@
   <sql id="name_contains" databaseId="postgresql">
     strpos(lower((<include refid="options"/>->>'name') collate "C"), lower(#{search.identifiers.nameContains} collate "C")) &gt; 0
   </sql>
-  <sql id="name_contains" databaseId="sqlite">instr(lower(<include refid="options"/>->>'name'), lower(#{search.identifiers.nameContains})) &gt; 0</sql>
+  <sql id="name_contains" databaseId="sqlite">
+    instr(lower(<include refid="options"/>->>'name'), lower(#{search.identifiers.nameContains})) &gt; 0
+  </sql>
 
   <sql id="is_as_searched">
     <if test="search.queue != null">and queue = #{search.queue}</if>
@@ -281,7 +283,7 @@
   <select id="countBy" resultType="dev.agwp.server.job.store.JobSearch$Group">
     select coalesce(case #{groupBy} when 'state' then state when 'queue' then queue when 'outcome' then outcome
                                     when 'error_reason' then error_reason when 'worker' then claimed_by
-                    when 'label' then (select labels <include refid="dev.agwp.server.job.store.JobMapper.of_job"/>)
+                                    when 'label' then (select labels <include refid="dev.agwp.server.job.store.JobMapper.of_job"/>)
                                     when 'type' then <include refid="options"/>->>'type' end, '') as shared,
            count(*) as jobs
       from job
