@@ -34,6 +34,7 @@ import dev.agwp.server.job.write.SettledPortion;
 import dev.agwp.server.lease.LeaseMapper;
 import dev.agwp.server.lease.integration.IntegrationMapper;
 import dev.agwp.server.operations.DatabaseMapper;
+import dev.agwp.server.operations.DowntimeMapper;
 import dev.agwp.server.operations.SchemaMapper;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.queue.AfterCommit;
@@ -47,6 +48,7 @@ import dev.agwp.server.queue.fair.FairMapper;
 import dev.agwp.server.queue.fair.KeyIndex;
 import dev.agwp.server.retention.RetentionMapper;
 import dev.agwp.server.schedule.ScheduleMapper;
+import dev.agwp.server.storage.CannotOpenDatabase;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.DatabaseKind;
 import dev.agwp.server.storage.PoolSize;
@@ -70,7 +72,7 @@ public final class AgwpDatabase {
    * Opens the database and brings its schema up to date.
    *
    * @param url {@code jdbc:sqlite:FILE}, {@code postgres://...} or {@code jdbc:postgresql://...}
-   * @throws dev.agwp.server.storage.CannotOpenDatabase as {@link Database#open}
+   * @throws CannotOpenDatabase as {@link Database#open}
    */
   public static Database open(String url) {
     return open(url, PoolSize.DEFAULT);
@@ -98,9 +100,21 @@ public final class AgwpDatabase {
   /**
    * Opens the database to read it, and leaves it as it is.
    *
-   * @throws dev.agwp.server.storage.CannotOpenDatabase as {@link Database#open}, and when there is none
+   * @throws CannotOpenDatabase as {@link Database#open}, and when there is none or its schema is that of another release
    */
   public static Database openToRead(String url) {
+    Database database = openToInspect(url);
+    try {
+      database.rejectOtherSchema();
+      return database;
+    } catch (CannotOpenDatabase otherRelease) {
+      database.close();
+      throw otherRelease;
+    }
+  }
+
+  /** As {@link #openToRead}, but accepts the schema of any release. */
+  public static Database openToInspect(String url) {
     return Database.openToRead(url, tables());
   }
 
@@ -109,7 +123,7 @@ public final class AgwpDatabase {
     return new Tables(
         List.of(JobMapper.class, ClaimMapper.class, HolderMapper.class, DueJobMapper.class, SearchMapper.class, RestoreMapper.class,
             QueueMapper.class, AttestationMapper.class, KeyMapper.class, TokenMapper.class, AuditMapper.class, WorkerMapper.class,
-            ToolchainMapper.class, LogMapper.class, SchemaMapper.class,
+            ToolchainMapper.class, LogMapper.class, SchemaMapper.class, DowntimeMapper.class,
             LeaseMapper.class, IntegrationMapper.class, RemovedMapper.class, RetentionMapper.class, DatabaseMapper.class, ScheduleMapper.class,
             JobChangeMapper.class, DependencyMapper.class, WebhookMapper.class, BookmarkMapper.class, KeptKeyMapper.class, HistoryMapper.class,
             ArtifactMapper.class, ReuseMapper.class, GateMapper.class, RequestMapper.class, SequenceMapper.class, DeadlineMapper.class,

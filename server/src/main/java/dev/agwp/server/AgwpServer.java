@@ -41,6 +41,7 @@ import dev.agwp.server.lease.integration.IntegrationResource;
 import dev.agwp.server.lease.integration.ValidatedChanges;
 import dev.agwp.server.operations.DashboardResource;
 import dev.agwp.server.operations.DocsResource;
+import dev.agwp.server.operations.Downtime;
 import dev.agwp.server.operations.HealthResource;
 import dev.agwp.server.operations.MetricsResource;
 import dev.agwp.server.operations.RootResource;
@@ -279,6 +280,9 @@ public final class AgwpServer implements AutoCloseable {
         SetUp.requireSafeAccess(database);
       }
       database.guardAgainstRestore();
+      if (fullServer) {
+        Downtime.end(database);
+      }
     } catch (ApiException | PersistenceException failed) {
       throw new CannotOpenDatabase("the database cannot be checked: " + CannotOpenDatabase.why(failed), failed);
     }

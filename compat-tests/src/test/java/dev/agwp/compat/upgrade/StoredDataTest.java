@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.sdk.testing.HostedServer;
 import dev.agwp.sdk.testing.ServerProcess;
 import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @CiTier
 final class StoredDataTest {
   private static final int WAIT_SECONDS = 30;
+  private static final int FIRST_MIGRATION_OF_2_0 = 53;
   private static final String PASSED = "\"outcome\": \"passed\"";
 
   @TempDir
@@ -42,8 +45,27 @@ final class StoredDataTest {
   @ParameterizedTest
   @MethodSource("dev.agwp.compat.upgrade.FrozenData#all")
   void frozen_database_opens_whole_and_its_work_continues(FrozenData data) throws IOException, SQLException {
-    recording = data.recording();
+    opensWholeAndContinues(data, data.restore(directory));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Thorough
+  void upgrade_that_is_killed_in_every_migration_loses_nothing(FrozenData.Engine engine) throws IOException, SQLException {
+    FrozenData data = new FrozenData(FrozenData.STEPS, engine);
     String databaseUrl = data.restore(directory);
+
+    int migration = FIRST_MIGRATION_OF_2_0;
+    while (InterruptedUpgrade.killDuring(migration, databaseUrl)) {
+      migration++;
+    }
+
+    assertThat(migration).isGreaterThan(FIRST_MIGRATION_OF_2_0);
+    opensWholeAndContinues(data, databaseUrl);
+  }
+
+  private void opensWholeAndContinues(FrozenData data, String databaseUrl) throws IOException {
+    recording = data.recording();
     try (HostedServer server = HostedServer.start(databaseUrl)) {
       api = new ApiClient(server.uri(), recording.at("/values/token").asText());
 

@@ -57,7 +57,7 @@ final class StoredFilesTest {
   void new_archive_repeats_every_line_of_frozen_archive(FrozenData data) throws IOException, SQLException {
     Path archive = directory.resolve("archive");
     String databaseUrl = data.restore(directory);
-    ServerProcess.command("token", "list", "--db", databaseUrl).orThrow();
+    ServerProcess.command("migrate", "--db", databaseUrl).orThrow();
 
     ServerProcess.command("archive", archive.toString(), "--db", databaseUrl).orThrow();
 

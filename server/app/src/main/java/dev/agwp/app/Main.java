@@ -5,6 +5,7 @@ import dev.agwp.app.admin.AttestationCommand;
 import dev.agwp.app.admin.AuditCommand;
 import dev.agwp.app.admin.IndexCommand;
 import dev.agwp.app.admin.KeyCommand;
+import dev.agwp.app.admin.MigrateCommand;
 import dev.agwp.app.admin.RestoredCommand;
 import dev.agwp.app.admin.TokenCommand;
 import dev.agwp.app.configuration.Configuration;
@@ -39,9 +40,9 @@ import picocli.CommandLine.Spec;
     description = "Runs and administers an AGWP job server on SQLite or PostgreSQL.")
 public final class Main implements Runnable {
   private static final List<Class<?>> COMMANDS = List.of(ServeCommand.class, TokenCommand.class, KeyCommand.class, AttestationCommand.class,
-      AuditCommand.class, RestoredCommand.class, ArchiveCommand.class, IndexCommand.class, JobsCommand.class, QueuesCommand.class,
-      SchedulesCommand.class, WebhooksCommand.class, LeasesCommand.class, WorkersCommand.class, DatabaseDoctor.class, TrainCommand.class,
-      RelayCommand.class, CompletionCommand.class);
+      AuditCommand.class, MigrateCommand.class, RestoredCommand.class, ArchiveCommand.class, IndexCommand.class, JobsCommand.class,
+      QueuesCommand.class, SchedulesCommand.class, WebhooksCommand.class, LeasesCommand.class, WorkersCommand.class, DatabaseDoctor.class,
+      TrainCommand.class, RelayCommand.class, CompletionCommand.class);
 
   @Spec
   private CommandSpec command;

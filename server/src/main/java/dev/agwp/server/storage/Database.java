@@ -107,6 +107,9 @@ public sealed interface Database extends AutoCloseable permits PooledDatabase {
   /** Whether the schema is that of this release. */
   boolean isCurrent();
 
+  /** @throws CannotOpenDatabase if the schema is that of an earlier or a later release */
+  void rejectOtherSchema();
+
   /** The most connections that a server opens to PostgreSQL, or the size of SQLite's write pool. */
   int connectionsMax();
 

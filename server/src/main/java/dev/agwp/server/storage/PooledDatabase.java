@@ -251,7 +251,12 @@ abstract sealed class PooledDatabase implements Database permits PostgresqlDatab
 
   @Override
   public boolean isCurrent() {
-    return Migrations.isCurrent(readPool);
+    return Migrations.version(readPool) == Migrations.NEWEST;
+  }
+
+  @Override
+  public void rejectOtherSchema() {
+    Migrations.rejectOtherVersion(readPool);
   }
 
   @Override

@@ -52,7 +52,7 @@ final class PostgresqlDatabase extends PooledDatabase {
     CompletableFuture<?> mappers = preloadMappers(DatabaseKind.POSTGRESQL, tables);
     try {
       PostgresSessions sessions = PostgresSessions.of(jdbcUrl(url));
-      Migrations.run(sessions);
+      PostgresqlMigration.run(sessions);
       mappers.join();
       return start(url, tables, size, sessions);
     } catch (SQLException failed) {
@@ -89,7 +89,7 @@ final class PostgresqlDatabase extends PooledDatabase {
     // Error details quote the row, which would put payloads and webhook secrets in the log.
     pool.addDataSourceProperty("logServerErrorDetail", "false");
     pool.addDataSourceProperty("socketTimeout", String.valueOf(PostgresSessions.SOCKET_TIMEOUT_SECONDS));
-    pool.setDataSource(sessions.dataSource(pool.getDataSourceProperties(), SESSION_SETTINGS, StalledTransactions.MARK));
+    pool.setDataSource(sessions.dataSource(pool.getDataSourceProperties(), SESSION_SETTINGS, PostgresqlMigration.VERSION_MARK, StalledTransactions.MARK));
     return new PostgresqlDatabase(url, tables, size, sessions, DatabaseKind.start(pool));
   }
 

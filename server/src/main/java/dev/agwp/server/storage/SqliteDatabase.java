@@ -13,7 +13,6 @@ import dev.agwp.server.storage.sqlite.FileMapper;
 import dev.agwp.server.storage.sqlite.HighWaterMark;
 import dev.agwp.server.storage.sqlite.OneWriter;
 import dev.agwp.server.storage.sqlite.OpenFile;
-import dev.agwp.server.storage.sqlite.PrivateFiles;
 import dev.agwp.server.storage.sqlite.SqliteUrl;
 import dev.agwp.server.storage.sqlite.StatementCache;
 import jakarta.annotation.Nullable;
@@ -68,15 +67,8 @@ final class SqliteDatabase extends PooledDatabase {
   /** Starts the write pool, migrates the schema, and creates the database on that pool. Closes the pool on failure. */
   private static Database migrate(String url, Tables tables) {
     CompletableFuture<?> mappers = preloadMappers(DatabaseKind.SQLITE, tables);
-    Path file = SqliteUrl.file(url);
-    boolean created = PrivateFiles.createDatabase(file);
-    HikariDataSource pool = DatabaseKind.start(writePoolConfig(url));
+    HikariDataSource pool = SqliteMigration.startMigratedPool(SqliteUrl.file(url), writePoolConfig(url));
     try {
-      // SQLite has written a header unless the URL's parameters led it to another file, which the migration reports for a missing file.
-      if (created && file.toFile().length() == 0) {
-        file.toFile().delete();
-      }
-      Migrations.run(file, pool);
       mappers.join();
       return new SqliteDatabase(url, tables, pool, startReadPool(url)).withMark();
     } catch (RuntimeException failed) {

@@ -208,16 +208,17 @@ final class DatabaseTest {
   @EveryDatabase
   void a_schema_that_is_up_to_date_is_left_alone(TestDatabase file) {
     AgwpDatabase.open(file.url()).close();
-    List<String> history = file.rows("select version, success from schema_history");
+    List<String> history = file.rows("select version, success from schema_history where version is not null");
     AgwpDatabase.open(file.url()).close();
 
-    assertThat(file.rows("select version, success from schema_history")).isEqualTo(history).hasSize(migrations(file).size());
+    assertThat(file.rows("select version, success from schema_history where version is not null")).isEqualTo(history)
+        .hasSize(migrations(file).size());
   }
 
   /** Else a server would take a database that lacks the last one for one that has them all. */
   @EveryDatabase
   void the_last_migration_is_the_one_that_a_start_looks_for(TestDatabase file) {
-    assertThat(migrations(file).last()).startsWith(Migrations.NEWEST + "_");
+    assertThat(migrations(file).last()).startsWith("%04d_".formatted(Migrations.NEWEST));
   }
 
   @Test
@@ -230,7 +231,7 @@ final class DatabaseTest {
         start.get().close();
       }
 
-      assertThat(file.number("select count(*) from schema_history")).isEqualTo(migrations(file).size());
+      assertThat(file.number("select count(version) from schema_history")).isEqualTo(migrations(file).size());
     } finally {
       replicas.shutdownNow();
     }

@@ -40,9 +40,10 @@ final class EveryPlanTest {
       "DependencyMapper.anyUnsettled job_dependency_unsettled", "DependencyMapper.takeUnsettled job_dependency_unsettled",
       "FairMapper.find job_pkey", "DatabaseMapper.raiseSequences job_pkey", "DatabaseMapper.sequencesBehind job_pkey",
       "DatabaseMapper.writtenAhead job_pkey", "IdentityMapper.raiseTokens job_pkey");
-  /** After a restore, and the report that is chosen where it is the quicker one. */
+  /** After a restore or an upgrade, and the report that is chosen where it is the quicker one. */
   private static final List<String> MEANT_TO_READ_ALL =
-      List.of("LeaseMapper.endAll lease", "LeaseMapper.endAllPaths lease_path_of_lease", "QueueMapper.loadsByWalk job_due");
+      List.of("LeaseMapper.endAll lease", "LeaseMapper.endAllPaths lease_path_of_lease", "QueueMapper.loadsByWalk job_due",
+          "DowntimeMapper.extendClaims job_due", "DowntimeMapper.extendFileLeases lease_path_of_lease");
   /** The same ones, as far as SQLite has no key for them. */
   private static final List<String> ON_SQLITE = List.of("DatabaseMapper.writtenAhead job", "DependencyMapper.anyUnsettled job_dependency_unsettled",
       "DependencyMapper.takeUnsettled job_dependency_unsettled", "LeaseMapper.endAll lease", "LeaseMapper.endAllPaths lease_path_of_lease");

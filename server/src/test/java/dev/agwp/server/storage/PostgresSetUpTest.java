@@ -11,6 +11,7 @@ import dev.agwp.server.job.SearchIndexes;
 import dev.agwp.server.operations.DatabaseMapper;
 import dev.agwp.server.operations.SetUp;
 import dev.agwp.server.testing.Api;
+import dev.agwp.server.testing.OldSchemas;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.CiTier;
 import java.io.IOException;
@@ -24,7 +25,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.apache.ibatis.session.SqlSession;
-import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -184,7 +184,7 @@ final class PostgresSetUpTest {
       String ofReader = database.url() + "&options=-c%20role=pg_read_all_data";
 
       assertThatThrownBy(() -> AgwpDatabase.open(ofReader)).isInstanceOf(CannotOpenDatabase.class)
-          .hasMessageContaining("permission denied for schema public. To migrate, run agwp-server token list as a role that owns the schema");
+          .hasMessageContaining("permission denied for schema public. Run `agwp-server migrate` as a role that owns the schema");
     }
   }
 
@@ -263,10 +263,7 @@ final class PostgresSetUpTest {
   }
 
   private static TestDatabase migratedTo(String version) {
-    TestDatabase database = TestDatabase.emptyPostgresql();
-    Flyway.configure().dataSource(database.url(), null, null).locations("classpath:dev/agwp/server/storage/migrations/postgresql")
-        .sqlMigrationPrefix("").sqlMigrationSeparator("_").table("schema_history").target(version).load().migrate();
-    return database;
+    return OldSchemas.migrate(TestDatabase.emptyPostgresql(), version);
   }
 
   private static void set(TestDatabase database, String setting) {

@@ -7,13 +7,13 @@ import static org.awaitility.Awaitility.await;
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.job.SearchIndexes;
 import dev.agwp.server.queue.QueueMapper;
+import dev.agwp.server.testing.OldSchemas;
 import dev.agwp.server.testing.PgBouncer;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.CiTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,8 +129,7 @@ final class SchemaTest {
   }
 
   private static void migrateAsEarlierRelease(String url) {
-    Flyway.configure().dataSource(url, null, null).locations("classpath:dev/agwp/server/storage/migrations/postgresql")
-        .sqlMigrationPrefix("").sqlMigrationSeparator("_").table("schema_history").target("0027").load().migrate();
+    OldSchemas.migrate(url, "0027");
   }
 
   private static List<String> schemasWith(TestDatabase database, String relation) {

@@ -47,8 +47,7 @@ public final class IndexCommand implements Callable<Integer> {
     }
     try (Database database = db.openToRead()) {
       if (!database.isCurrent()) {
-        return notDone("the schema at --db does not match this release; run agwp-server serve on it first, or use the newest release that has run on "
-            + "it");
+        return notDone("there is no agwp-server database at --db");
       }
       if (fair) {
         new KeyIndex(database, db.url()).create();

@@ -67,7 +67,7 @@ public final class RestoredCommand implements Callable<Integer> {
 
   /** To open a database that is not there would make one, and leave the right one as it is. */
   private boolean isThere() {
-    try (Database database = db.openToRead()) {
+    try (Database database = db.openToInspect()) {
       database.read(tx -> SearchMapper.of(tx).lastSeq());
       return true;
     } catch (CannotOpenDatabase | ApiException | PersistenceException failed) {

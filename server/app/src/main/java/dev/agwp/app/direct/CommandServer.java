@@ -33,8 +33,7 @@ public final class CommandServer implements OwnServer {
   private static void checkSchema(String url) {
     try (Database database = AgwpDatabase.openToRead(url)) {
       if (!database.isCurrent()) {
-        throw new CannotOpenDatabase("--db does not have the schema of this release; use the jar of the newest release that has run on "
-            + "this database", null);
+        throw new CannotOpenDatabase("there is no agwp-server database at --db", null);
       }
     }
   }

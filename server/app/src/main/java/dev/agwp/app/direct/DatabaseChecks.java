@@ -37,7 +37,7 @@ final class DatabaseChecks {
   private DatabaseChecks() {}
 
   static List<Finding> run(DatabaseOption option) {
-    try (Database database = option.openToRead()) {
+    try (Database database = option.openToInspect()) {
       Optional<Finding> inTheWay = database.kind() == DatabaseKind.POSTGRESQL ? inTheWay(database) : Optional.empty();
       if (inTheWay.isPresent()) {
         // The other checks might wait for them too.

@@ -75,9 +75,14 @@ public final class DatabaseOption {
         + "; run the command in the server's working directory, or specify the server's database with --db" + alternative, null);
   }
 
-  /** @throws CannotOpenDatabase as {@link #open} */
+  /** @throws CannotOpenDatabase as {@link #open}, and if the schema is that of another release */
   public Database openToRead() {
     return open(AgwpDatabase::openToRead);
+  }
+
+  /** As {@link #openToRead}, but accepts the schema of any release. */
+  public Database openToInspect() {
+    return open(AgwpDatabase::openToInspect);
   }
 
   private Database open(Function<String, Database> opener) {

@@ -113,7 +113,7 @@ final class CommandServerTest {
     Ran refused = on(database, "queues");
 
     assertThat(refused.status()).isEqualTo(69);
-    assertThat(refused.err()).contains("does not have the schema of this release");
+    assertThat(refused.err()).contains("but this release needs version", "agwp-server migrate");
     assertThat(database.rows("select version from schema_history order by version")).isEqualTo(before);
     assertThat(on(database, "doctor", "--server", NOBODY).out()).containsPattern("warning +schema");
   }

@@ -27,6 +27,7 @@ public final class PostgresSessions {
   /** Slightly above statement_timeout, which a frozen database does not enforce. */
   public static final int SOCKET_TIMEOUT_SECONDS = 17;
   private static final String APPLICATION_NAME = "agwp-server";
+  private static final String PROBE_NAME = "agwp-server-probe";
 
   private final String url;
   private final PostgresSchema schema;
@@ -39,7 +40,8 @@ public final class PostgresSessions {
   /** Connects to a JDBC URL to check for an unsuitable pooler and to find the schema. Leaves no connection open. */
   public static PostgresSessions of(String url) throws SQLException {
     Properties driver = new Properties();
-    PGProperty.APPLICATION_NAME.set(driver, APPLICATION_NAME);
+    // Not the name of a running server, which would block another replica's migration.
+    PGProperty.APPLICATION_NAME.set(driver, PROBE_NAME);
     PGProperty.SOCKET_TIMEOUT.set(driver, SOCKET_TIMEOUT_SECONDS);
     String withoutSchema = PostgresUrl.withoutCurrentSchema(url);
     try (Connection connection = DriverManager.getConnection(withoutSchema, driver)) {
@@ -57,7 +59,7 @@ public final class PostgresSessions {
   /** What the driver is told for a connection that only asks whether the database answers, and waits so long at each step. */
   public static Properties ofProbe(int waitSeconds) {
     Properties driver = new Properties();
-    PGProperty.APPLICATION_NAME.set(driver, "agwp-server-probe");
+    PGProperty.APPLICATION_NAME.set(driver, PROBE_NAME);
     Stream.of(PGProperty.LOGIN_TIMEOUT, PGProperty.CONNECT_TIMEOUT, PGProperty.SOCKET_TIMEOUT).forEach(each -> each.set(driver, waitSeconds));
     return driver;
   }
