@@ -31,6 +31,9 @@ replicas: 3
 # The image that the servers already run, as REGISTRY/NAME:TAG. While image is the same, pods are replaced one at a time. Otherwise all old pods stop
 # before a new one starts, because different releases must not share a database.
 rollingUpdateImage: ""
+# true makes helm upgrade run agwp-server migrate in a Job first. The upgrade fails, and changes nothing, if the schema needs a migration while old
+# servers are running. With false, the first new server migrates the schema, and has ten minutes to do so.
+migrate: false
 # How long a replica keeps serving after SIGTERM while traffic moves to the others. It then has 20 more seconds to stop.
 drainSeconds: 10
 # A separate port for probes, such as 8081. Recommended with thousands of workers.

@@ -4,7 +4,7 @@
 {{ $account.name | default (ternary (index . 1) "" ($account.create | default false)) }}
 {{- end }}
 
-{{/* The pod fields that servers, workers and the first-token Job share. Arguments: root, values (.Values or .Values.worker) and account. */}}
+{{/* The pod fields that servers, workers and Jobs share. Arguments: root, values (.Values or .Values.worker) and account. */}}
 {{- define "agwp.pod" -}}
 {{- $restricted := dict "runAsNonRoot" true "runAsUser" 65532 "runAsGroup" 65532 "fsGroup" 65532 "seccompProfile" (dict "type" "RuntimeDefault") -}}
 automountServiceAccountToken: {{ (.values.serviceAccount).automount | default false }}
@@ -40,7 +40,7 @@ image: {{ quote . }}
 {{- end }}
 {{- end }}
 
-{{/* The container fields that the server and the first-token Job share. */}}
+{{/* The container fields that the server and the Jobs share. */}}
 {{- define "agwp.container" -}}
 {{- $restricted := dict "allowPrivilegeEscalation" false "readOnlyRootFilesystem" true "capabilities" (dict "drop" (list "ALL")) -}}
 {{ include "agwp.image" (required "Specify --set image=NAME:TAG, an image built from server/deploy/Dockerfile" .Values.image) }}

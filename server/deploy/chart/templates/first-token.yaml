@@ -1,43 +1,6 @@
-{{- define "agwp.firstTokenPod" -}}
-{{- $hook := dig "firstToken" "hook" true .Values.AsMap -}}
-{{- $account := include "agwp.serviceAccountName" (list .Values.serviceAccount (include "agwp.name" .)) -}}
-{{- if and $hook (.Values.serviceAccount).create -}}
-{{- /* A hook runs before the chart's service account exists. */ -}}
-{{- $account = "" -}}
-{{- end -}}
-metadata:
-  labels: {{ include "agwp.allLabels" (list . "agwp.labels" .Values.podLabels) }}
-spec:
-  {{- include "agwp.pod" (dict "root" . "values" .Values "account" $account) | nindent 2 }}
-  restartPolicy: Never
-  {{- if and (not $hook) .Values.extraInitContainers }}
-  initContainers: {{ toJson .Values.extraInitContainers }}
-  {{- end }}
-  containers:
-    - name: first-token
-      {{- include "agwp.container" . | nindent 6 }}
-      args: [token, create, --principal=first-token, --scope=read, --expires=1s]
-      {{- $extra := or (not $hook) .Values.extraVolumesAtInstall | default false }}
-      {{- if or .Values.database.caKey $extra }}
-      volumeMounts:
-        {{- if .Values.database.caKey }}
-        - {name: db, mountPath: /db, readOnly: true}
-        {{- end }}
-        {{- range ternary .Values.extraVolumeMounts list $extra }}
-        - {{ toJson . }}
-        {{- end }}
-  volumes:
-    {{- if .Values.database.caKey }}
-    - {{ include "agwp.databaseCa" . }}
-    {{- end }}
-    {{- range ternary .Values.extraVolumes list $extra }}
-    - {{ toJson . }}
-    {{- end }}
-      {{- end }}
-{{- end }}
-
 {{- if include "agwp.enabled" . }}
-{{- $pod := include "agwp.firstTokenPod" . }}
+{{- $args := "[token, create, --principal=first-token, --scope=read, --expires=1s]" }}
+{{- $pod := include "agwp.commandPod" (dict "root" . "name" "first-token" "args" $args "preInstall" (dig "firstToken" "hook" true .Values.AsMap)) }}
 # A server that others reach starts only once there has been a token. This one is over in a second, so that no log holds a credential.
 apiVersion: batch/v1
 kind: Job

@@ -31,8 +31,7 @@ public final class Downtime {
     int claims = mapper.extendClaims(downtime);
     mapper.extendKeptKeys(downtime);
     int fileLeases = mapper.extendFileLeases(downtime);
-    tx.onCommit(() -> LOG.info("extended {} claims and {} file leases by the upgrade's downtime of {} s", claims, fileLeases,
-        downtime.durationMs() / 1000));
+    LOG.info("extending {} claims and {} file leases by the upgrade's downtime of {} s", claims, fileLeases, downtime.durationMs() / 1000);
     return true;
   }
 }

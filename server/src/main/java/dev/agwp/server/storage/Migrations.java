@@ -76,7 +76,7 @@ public final class Migrations {
         .sqlMigrationSeparator("_")
         .table("schema_history")
         // Replicas that start together wait for as long as the migration takes.
-        .lockRetryCount(-1)
+        .lockRetryCount(Integer.MAX_VALUE)
         // The history row that migration 0053 inserts has no script.
         .ignoreMigrationPatterns("*:missing")
         .callbacks(Stream.concat(Stream.of(callbacks), Stream.of(new MigrationProgress(from))).toArray(Callback[]::new));

@@ -156,6 +156,18 @@ final class ChartValuesTest {
     assertThat(helm.output()).contains(message);
   }
 
+  @Test
+  void the_migration_job_runs_before_an_upgrade_and_reaches_the_database_like_a_server() throws IOException {
+    Manifests manifests = render(POD_VALUES + "migrate: true");
+
+    assertThat(manifests.at("Job/agwp-migrate", "/metadata/annotations").path("helm.sh/hook").asText()).isEqualTo("pre-upgrade");
+    assertThat(manifests.pod("Job/agwp-migrate").at("/containers/0/args")).isEqualTo(Manifests.yaml("[migrate]"));
+    for (String field : List.of("/serviceAccountName", "/initContainers", "/volumes", "/containers/0/volumeMounts", "/containers/0/env")) {
+      assertThat(manifests.pod("Job/agwp-migrate").at(field)).as(field).isEqualTo(manifests.pod("Deployment/agwp").at(field));
+    }
+    manifests.assertValid(directory);
+  }
+
   private String jobName(String values) throws IOException {
     return Deploy.resource(render(values + "\nfirstToken: {hook: false}").text(), "Job").at("/metadata/name").asText();
   }

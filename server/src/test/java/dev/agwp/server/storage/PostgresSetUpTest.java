@@ -226,7 +226,7 @@ final class PostgresSetUpTest {
         Files.readString(Path.of("docs/postgresql.md")).replaceAll("(?s).*```sql\n(grant .*?)```.*", "$1").replace("to agwp", "to " + role);
     try (TestDatabase database = TestDatabase.postgresql()) {
       String url = database.url().replaceFirst("user=\\w+", "user=" + role);
-      database.change("create role " + role + " login connection limit 30; " + grants + "; create table of_an_upgrade (n int)");
+      database.change("create role " + role + " login connection limit 30; " + grants);
       assertThat(warnings(url)).isEmpty();
 
       database.change("revoke delete on lease, audit_segment from " + role + "; alter table access_token enable row level security");

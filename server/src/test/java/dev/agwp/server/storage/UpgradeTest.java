@@ -111,7 +111,7 @@ final class UpgradeTest {
       AgwpDatabase.open(database.url()).close();
 
       try (Database opened = AgwpDatabase.open(asRole(database, server))) {
-        assertThat(SetUp.warnings(opened)).isEmpty();
+        assertThat(SetUp.warnings(opened)).singleElement().asString().startsWith("other roles can read").contains(auditor);
       }
       assertThat(database.rows("select table_name, privilege_type from information_schema.table_privileges where grantee = '" + auditor + "'"))
           .containsExactly("audit_event|SELECT");
