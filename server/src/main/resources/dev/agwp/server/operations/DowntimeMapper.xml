@@ -13,14 +13,14 @@
   </select>
 
   <!--
-    An attempt's timeout is not extended, because the worker kept running. A claimable job's lease was already found to have expired. due_at stays in
-    the past, and the next check of due jobs moves it to the end of the lease.
+    An attempt's timeout is not extended, because the worker kept running. A claimable job's lease was already found to have expired. recheck_at
+    stays in the past, and the next check of due jobs moves it to the end of the lease.
   -->
   <update id="extendClaims">
     update job
        set lease_expires_at = case when <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> &lt; lease_expires_at + #{durationMs}
                                    then <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> else lease_expires_at + #{durationMs} end
-     where due_at is not null
+     where recheck_at is not null
        and state = 'claimed'
        and not claimable
        and lease_expires_at &gt; #{startedAt}

@@ -51,7 +51,6 @@ alter table job
 alter table job rename column blocked to blocked_by;
 alter table job rename column labels to in_sequence;
 alter table job rename column options to timeout_seconds;
-alter table job rename column due_at to recheck_at;
 
 -- place orders the members of a key: it is the job's seq, or that of the halting job which a rerun replaced. status is unfinished, halted, or
 -- finished until the next member has been unblocked.

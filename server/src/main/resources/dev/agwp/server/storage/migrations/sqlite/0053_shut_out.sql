@@ -4,6 +4,9 @@ select max(installed_rank) + 1, null, 'THIS DATABASE WAS UPGRADED TO AGWP 2. Sta
        'JDBC', 'shut_out', '', 0, true
   from schema_history;
 
+-- A 1.x server that is still running, for example behind a network partition, names this column whenever it enqueues, claims or finishes a job.
+alter table job rename column due_at to recheck_at;
+
 -- The last known activity of the old servers. The first new server extends leases by the time since then, and deletes the row.
 create table downtime (
   started_at integer not null primary key

@@ -87,7 +87,7 @@ insert into narrow_job (
 select seq, job_id, queue, state, claimable, priority, run_at, attempts, attempts_used, max_attempts, claimed_by, lease_expires_at,
        claim_request_id, claim_position, claimed_at, claimed_number, measured_ms, progress, created_at, updated_at, finished_at, outcome, linked,
        unique_key, concurrency_key, subject_digest, traceparent, attestation_digest, attestation_key_id, error_reason, error_at, status_message,
-       log_url, error_message, summary, result, due_at,
+       log_url, error_message, summary, result, recheck_at,
        case when blocked is null then null
             when options->'policy_before_wait' is not null then 'children'
             when options->'after' is not null then 'after'
