@@ -88,6 +88,11 @@ create table audit_segment (
   primary key (event_id)
 );
 
+create table downtime (
+  started_at bigint not null,
+  primary key (started_at)
+);
+
 create table enqueue_request (
   principal text not null,
   request_id text not null,

@@ -84,6 +84,11 @@ create table audit_segment (
   primary key (event_id)
 ) strict;
 
+create table downtime (
+  started_at integer not null,
+  primary key (started_at)
+) strict;
+
 create table enqueue_request (
   principal text not null,
   request_id text not null,
