@@ -9,11 +9,13 @@ import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Execution(ExecutionMode.CONCURRENT)
 final class CancelAndRetryTest {
@@ -92,48 +94,21 @@ final class CancelAndRetryTest {
     assertThat(database.everything()).isEqualTo(before);
   }
 
-  @Test
-  void a_cancel_that_a_retry_overtakes_cancels_the_job_again() throws SQLException {
-    try (TestDatabase database = TestDatabase.postgresql()) {
+  @ParameterizedTest
+  @CsvSource({"cancel, cancelled, queued", "retry, queued, cancelled"})
+  void a_call_waits_for_a_concurrent_change_and_acts_on_its_result(String operation, String before, String concurrent) throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection other = database.connect(); Statement change = other.createStatement()) {
       Api api = database.serve();
       String jobId = api.aQueuedJob();
-      api.cancel(jobId).ok();
+      database.change("update job set state = '" + before + "'");
+      change.execute("begin; update job set state = '" + concurrent + "'");
 
-      Api.Answer cancel = overtaken(database, api, "/v1/jobs/" + jobId + "/cancel", () -> api.retry(jobId).ok());
+      CompletableFuture<Api.Answer> response = api.postLater("/v1/jobs/" + jobId + "/" + operation, "{}");
+      await().until(() -> database.waitingForLocks() == 1);
+      change.execute("commit");
 
-      assertThat(cancel.ok().get("state").asText()).isEqualTo("cancelled");
-      assertThat(api.job(jobId).get("state").asText()).isEqualTo("cancelled");
+      assertThat(response.join().ok().get("state").asText()).isEqualTo(before);
+      assertThat(api.job(jobId).get("state").asText()).isEqualTo(before);
     }
-  }
-
-  @Test
-  void a_retry_that_a_cancel_overtakes_queues_the_job_again() throws SQLException {
-    try (TestDatabase database = TestDatabase.postgresql()) {
-      Api api = database.serve();
-      String jobId = api.aQueuedJob();
-
-      Api.Answer retry = overtaken(database, api, "/v1/jobs/" + jobId + "/retry", () -> api.cancel(jobId).ok());
-
-      assertThat(retry.ok().get("state").asText()).isEqualTo("queued");
-      assertThat(api.job(jobId).get("state").asText()).isEqualTo("queued");
-    }
-  }
-
-  /** The other call is made when the UPDATE of this one has found no row to change, and before it looks why. */
-  private static Api.Answer overtaken(TestDatabase database, Api api, String path, Runnable other) throws SQLException {
-    database.change("create sequence updates");
-    database.change("create function pause() returns trigger language plpgsql as $$ begin "
-        + "if current_query() like '%where job_id = $1%' and nextval('updates') = 1 then perform pg_advisory_xact_lock(1); end if; "
-        + "return null; end $$");
-    database.change("create trigger pause after update on job execute function pause()");
-    CompletableFuture<Api.Answer> answer;
-    try (Connection holds = database.connect()) {
-      holds.createStatement().execute("select pg_advisory_lock(1)");
-      answer = api.postLater(path, "{}");
-      await().until(() -> database.number("select count(*) from pg_stat_activity where datname = current_database() "
-          + "and wait_event = 'advisory'") == 1);
-      other.run();
-    }
-    return answer.join();
   }
 }

@@ -29,8 +29,9 @@ final class EnqueueTest {
     try (TestDatabase database = TestDatabase.postgresql(); Connection other = database.connect(); Statement batch = other.createStatement()) {
       Api api = database.serve();
       api.aQueuedJob();
-      String store = "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload, unique_key) "
-          + "values ('%1$s', 'q', 'queued', true, 0, 1, 5, 1, 1, '{}', '%1$s')";
+      String store = "with stored as (insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, "
+          + "unique_key) values ('%1$s', 'q', 'queued', true, 0, 1, 5, 1, 1, '%1$s') returning seq, job_id) "
+          + "insert into job_definition (seq, job_id, payload) select seq, job_id, '{}' from stored";
       String waiting = "select count(*) from pg_stat_activity where datname = current_database() and wait_event = ";
       // As the batch of another server, and not the one that is broken off.
       batch.execute("set deadlock_timeout = '1min'; begin; select pg_advisory_xact_lock_shared(7018709869002062195); " + store.formatted("c"));

@@ -3,7 +3,6 @@ package dev.agwp.server.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.server.job.store.JobSearch;
-import dev.agwp.server.storage.Migrations;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
@@ -69,21 +68,6 @@ final class IdentifierFiltersTest {
 
     assertThat(listed(api, "queue=q&rerun_of=" + original)).containsExactly(copy);
     assertThat(listed(api, "is_rerun=true")).containsExactly(copy);
-  }
-
-  @EveryDatabase
-  void the_migration_lists_earlier_reruns_and_a_deleted_rerun_leaves_no_row(TestDatabase database) {
-    Api api = database.serve();
-    String original = api.aQueuedJob();
-    api.cancel(original).ok();
-    String copy = api.rerun(original).ok().get("job_id").asText();
-    database.change("delete from job_rerun");
-
-    database.change(Migrations.text((database.isPostgresql() ? "postgresql" : "sqlite") + "/0049_reruns_fill.sql"));
-
-    assertThat(listed(api, "is_rerun=true")).containsExactly(copy);
-    database.deleteJobs("job_id = '" + copy + "'");
-    assertThat(database.rows("select * from job_rerun")).isEmpty();
   }
 
   private static List<String> listed(Api api, String query) {

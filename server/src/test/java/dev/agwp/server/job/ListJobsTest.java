@@ -85,9 +85,9 @@ final class ListJobsTest {
   void a_list_of_a_state_has_its_jobs_however_many_came_after_them(TestDatabase database) {
     Api api = database.serve();
     String claimed = api.aClaimedJob("w");
-    database.change("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < 20000) "
-        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload) "
-        + "select 'j' || n, 'q', 'queued', true, 0, n, 5, n, n, '{}' from numbers");
+    database.insertJobs("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < 20000) "
+        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at) "
+        + "select 'j' || n, 'q', 'queued', true, 0, n, 5, n, n from numbers");
 
     assertThat(ClaimTest.ids(api.get("/v1/jobs?state=claimed").ok().get("jobs"))).containsExactly(claimed);
   }

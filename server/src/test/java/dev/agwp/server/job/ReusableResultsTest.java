@@ -165,7 +165,7 @@ final class ReusableResultsTest {
   void a_response_over_16_mib_is_rejected(TestDatabase database) {
     SignedChecks checks = SignedChecks.on(database);
     checks.pass("a");
-    database.change("update job set payload = '{\"a\": \"" + "x".repeat(20_000) + "\"}'");
+    database.change("update job_definition set payload = '{\"a\": \"" + "x".repeat(20_000) + "\"}'");
 
     checks.api().post(FIND, "{\"queries\": [" + String.join(",", Collections.nCopies(1_000, query("checks", "a"))) + "]}")
         .refused(413, "payload_too_large");

@@ -193,6 +193,7 @@ final class SequencesTest {
     database.deleteJobs("error_reason = 'superseded'");
     assertThat(database.number("select count(*) from job_sequence")).isOne();
     database.deleteJobs("true");
+    awaitSettled(database);
 
     assertThat(database.number("select (select count(*) from job_sequence) + (select count(*) from sequence_member)")).isZero();
   }
@@ -234,7 +235,7 @@ final class SequencesTest {
   }
 
   private static void awaitSettled(TestDatabase database) {
-    await().until(() -> database.number("select count(*) from job_dependency where unsettled") == 0);
+    await().until(() -> database.number("select count(*) from sequence_member where status = 'finished'") == 0);
   }
 
   private static void assertSuperseded(Api.Answer response) {

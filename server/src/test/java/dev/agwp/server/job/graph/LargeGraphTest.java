@@ -17,13 +17,14 @@ import java.util.stream.IntStream;
 @CiTier
 final class LargeGraphTest {
   private static final int JOBS = 10_000;
+  private static final int BATCH_SIZE = 1_000;
 
   @EveryDatabase
   void job_waits_for_ten_thousand_dependencies(TestDatabase database) {
     Api api = database.serve();
-    database.change("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + JOBS + ") "
-        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload) "
-        + "select '019aeb3c-5a40-7c3e-9f0b-0000000' || (10000 + n), 'shards', 'queued', true, 0, 1, 5, 1, 1, '{}' from numbers");
+    database.insertJobs("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + JOBS + ") "
+        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at) "
+        + "select '019aeb3c-5a40-7c3e-9f0b-0000000' || (10000 + n), 'shards', 'queued', true, 0, 1, 5, 1, 1 from numbers");
     List<String> shards = IntStream.rangeClosed(1, JOBS).mapToObj(n -> "019aeb3c-5a40-7c3e-9f0b-0000000" + (10_000 + n)).toList();
     String after = shards.stream().collect(Collectors.joining("\", \"", "\"after\": [\"", "\""));
     api.post("/v1/jobs", "{\"queue\": \"q\", " + after + ", \"one-more\"]}").refused(400, "invalid_argument");
@@ -32,8 +33,11 @@ final class LargeGraphTest {
 
     assertThat(api.job(report).get("after").valueStream().map(JsonNode::asText).toList()).isEqualTo(shards);
     String last = shards.get(JOBS - 1);
-    database.change("update job set state = 'succeeded', outcome = case when seq % 2 = 0 then 'passed' else 'failed' end, claimable = false, "
-        + "finished_at = 2 where queue = 'shards' and job_id <> '" + last + "'");
+    for (int left = JOBS - 1; left > 0; left -= BATCH_SIZE) {
+      String claim = "{\"queues\": [\"shards\"], \"worker\": \"w\", \"max_jobs\": " + Math.min(left, BATCH_SIZE) + "}";
+      api.post("/v1/jobs/complete", api.post("/v1/jobs/claim", claim).ok().findValuesAsText("job_id").stream().map(LargeGraphTest::completion)
+          .collect(Collectors.joining(", ", "{\"completions\": [", "]}"))).ok();
+    }
     awaitSettled(database);
     assertThat(api.claim("w")).isEmpty();
     api.cancel(last).ok();
@@ -55,6 +59,12 @@ final class LargeGraphTest {
     api.rerun(build).ok();
 
     assertThat(api.get("/v1/queues/tests").ok().at("/depth/queued").asInt()).isEqualTo(1_000);
+  }
+
+  /** Every tenth job fails. */
+  private static String completion(String jobId) {
+    return "{\"job_id\": \"" + jobId + "\", \"completion\": {\"worker\": \"w\", \"fencing_token\": 1, \"outcome\": \""
+        + (jobId.endsWith("0") ? "failed" : "passed") + "\"}}";
   }
 
   private static void awaitSettled(TestDatabase database) {
