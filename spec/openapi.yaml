@@ -8494,6 +8494,11 @@ components:
           description: The kind of work, by which a worker selects the handler.
           x-protobuf-index: 17
           x-since: 1.10.0
+        halt_on_failure:
+          type: boolean
+          description: Whether a run that dies or fails halts its sequence; see EnqueueJobRequest. If absent, later runs continue.
+          x-protobuf-index: 18
+          x-since: 2.0.0
       example:
         queue: validate
         payload: {path: spec/openapi.yaml}

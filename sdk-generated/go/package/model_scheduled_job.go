@@ -38,6 +38,8 @@ type ScheduledJob struct {
 	SequenceMode *string `json:"sequence_mode,omitempty"`
 	// The kind of work, by which a worker selects the handler.
 	Type *string `json:"type,omitempty"`
+	// Whether a run that dies or fails halts its sequence; see EnqueueJobRequest. If absent, later runs continue.
+	HaltOnFailure *bool `json:"halt_on_failure,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -63,6 +65,7 @@ func (m ScheduledJob) plain() any {
 		SequenceKey          *string `json:"sequence_key,omitempty"`
 		SequenceMode         *string `json:"sequence_mode,omitempty"`
 		Type                 *string `json:"type,omitempty"`
+		HaltOnFailure        *bool   `json:"halt_on_failure,omitempty"`
 		Payload              *Object `json:"payload,omitempty"`
 	}{
 		Queue:                m.Queue,
@@ -82,6 +85,7 @@ func (m ScheduledJob) plain() any {
 		SequenceKey:          m.SequenceKey,
 		SequenceMode:         m.SequenceMode,
 		Type:                 m.Type,
+		HaltOnFailure:        m.HaltOnFailure,
 	}
 }
 

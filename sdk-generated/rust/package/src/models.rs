@@ -3487,6 +3487,9 @@ pub struct ScheduledJob {
     /// The kind of work, by which a worker selects the handler.
     #[serde(rename = "type", default, skip_serializing_if = "Option::is_none")]
     pub r#type: Option<String>,
+    /// Whether a run that dies or fails halts its sequence; see EnqueueJobRequest. If absent, later runs continue.
+    #[serde(rename = "halt_on_failure", default, skip_serializing_if = "Option::is_none")]
+    pub halt_on_failure: Option<bool>,
     /// Fields from a newer server that this SDK does not know.
     #[serde(flatten)]
     pub unknown_fields: serde_json::Map<String, serde_json::Value>,

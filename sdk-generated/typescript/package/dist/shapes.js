@@ -637,6 +637,7 @@ export const SHAPES = {
         sequenceKey: {},
         sequenceMode: {},
         type: {},
+        haltOnFailure: {},
     },
     Step: {
         name: { required: true, },

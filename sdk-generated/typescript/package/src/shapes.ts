@@ -640,6 +640,7 @@ export const SHAPES: Record<string, Shape> = {
     sequenceKey: { },
     sequenceMode: { },
     type: { },
+    haltOnFailure: { },
   },
   Step: {
     name: { required: true, },

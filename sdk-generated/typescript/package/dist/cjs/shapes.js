@@ -640,6 +640,7 @@ exports.SHAPES = {
         sequenceKey: {},
         sequenceMode: {},
         type: {},
+        haltOnFailure: {},
     },
     Step: {
         name: { required: true, },

@@ -35,6 +35,7 @@ export function ScheduledJobFromJSONTyped(json, ignoreDiscriminator) {
         'sequenceKey': json['sequence_key'] == null ? undefined : json['sequence_key'],
         'sequenceMode': json['sequence_mode'] == null ? undefined : json['sequence_mode'],
         'type': json['type'] == null ? undefined : json['type'],
+        'haltOnFailure': json['halt_on_failure'] == null ? undefined : json['halt_on_failure'],
     };
 }
 export function ScheduledJobToJSON(json) {
@@ -62,5 +63,6 @@ export function ScheduledJobToJSONTyped(value, ignoreDiscriminator = false) {
         'sequence_key': value['sequenceKey'],
         'sequence_mode': value['sequenceMode'],
         'type': value['type'],
+        'halt_on_failure': value['haltOnFailure'],
     };
 }

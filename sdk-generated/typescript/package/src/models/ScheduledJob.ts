@@ -80,6 +80,10 @@ export interface ScheduledJob {
      * The kind of work, by which a worker selects the handler.
      */
     type?: string;
+    /**
+     * Whether a run that dies or fails halts its sequence; see EnqueueJobRequest. If absent, later runs continue.
+     */
+    haltOnFailure?: boolean;
 }
 
 /**
@@ -117,6 +121,7 @@ export function ScheduledJobFromJSONTyped(json: any, ignoreDiscriminator: boolea
         'sequenceKey': json['sequence_key'] == null ? undefined : json['sequence_key'],
         'sequenceMode': json['sequence_mode'] == null ? undefined : json['sequence_mode'],
         'type': json['type'] == null ? undefined : json['type'],
+        'haltOnFailure': json['halt_on_failure'] == null ? undefined : json['halt_on_failure'],
     };
 }
 
@@ -148,5 +153,6 @@ export function ScheduledJobToJSONTyped(value?: ScheduledJob | null, ignoreDiscr
         'sequence_key': value['sequenceKey'],
         'sequence_mode': value['sequenceMode'],
         'type': value['type'],
+        'halt_on_failure': value['haltOnFailure'],
     };
 }

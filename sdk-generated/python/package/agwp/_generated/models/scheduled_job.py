@@ -62,3 +62,6 @@ class ScheduledJob(Answer):
     type: Optional[Annotated[str, Field(strict=True)]] = None
     r"""The kind of work, by which a worker selects the handler.
     """
+    halt_on_failure: Optional[StrictBool] = None
+    r"""Whether a run that dies or fails halts its sequence; see EnqueueJobRequest. If absent, later runs continue.
+    """

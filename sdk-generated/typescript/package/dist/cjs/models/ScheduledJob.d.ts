@@ -78,6 +78,10 @@ export interface ScheduledJob {
      * The kind of work, by which a worker selects the handler.
      */
     type?: string;
+    /**
+     * Whether a run that dies or fails halts its sequence; see EnqueueJobRequest. If absent, later runs continue.
+     */
+    haltOnFailure?: boolean;
 }
 /**
  * Check if a given object implements the ScheduledJob interface.

@@ -120,7 +120,7 @@ final class PinnedContractTest {
         "last_job_id");
     assertThat(numbers("ScheduledJob")).containsExactly("queue", "payload", "priority", "max_attempts", "unique_key", "subject_digest",
         "concurrency_key", "labels", "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons", "retry_jitter_percent",
-        "timeout_seconds", "subject", "sequence_key", "sequence_mode", "type");
+        "timeout_seconds", "subject", "sequence_key", "sequence_mode", "type", "halt_on_failure");
     assertThat(numbers("UpdateScheduleRequest")).containsExactly("cron", "time_zone", "job", "missed_runs", "paused");
     assertThat(numbers("ListSchedulesResponse")).containsExactly("schedules", "next_page_token");
     assertThat(contract.schema("MissedRuns").get("x-protobuf-enum").toString()).isEqualTo("{\"skip\":1,\"one\":2,\"all\":3}");

@@ -48,6 +48,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param sequenceKey Jobs in the queue that share this key run one at a time, in the order of their enqueueing.
  * @param sequenceMode What a run does to the earlier unfinished jobs of the sequence; see EnqueueJobRequest. Later releases may add values.
  * @param type The kind of work, by which a worker selects the handler.
+ * @param haltOnFailure Whether a run that dies or fails halts its sequence; see EnqueueJobRequest. If absent, later runs continue.
  */
 
 
@@ -136,7 +137,12 @@ data class ScheduledJob (
     /* The kind of work, by which a worker selects the handler. */
     @param:JsonProperty("type")
     @get:JsonProperty("type")
-    val type: kotlin.String? = null
+    val type: kotlin.String? = null,
+
+    /* Whether a run that dies or fails halts its sequence; see EnqueueJobRequest. If absent, later runs continue. */
+    @param:JsonProperty("halt_on_failure")
+    @get:JsonProperty("halt_on_failure")
+    val haltOnFailure: kotlin.Boolean? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
 
