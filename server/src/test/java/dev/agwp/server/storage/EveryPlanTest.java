@@ -31,7 +31,7 @@ final class EveryPlanTest {
   private static final Set<String> GROWING =
       Set.of("job", "job_label", "job_dependency", "attestation", "lease", "lease_path", "integration", "integration_path", "audit_event",
           "job_log_chunk", "job_attempt_error", "job_artifact", "job_artifact_chunk", "reusable_result", "gate", "enqueue_request", "job_deadline",
-          "job_sequence", "sequence_member", "job_step", "job_child", "job_rerun", "key_claims");
+          "job_sequence", "sequence_member", "job_step", "job_child", "job_definition", "key_claims");
   /** The first ones store rows from arrays, whose type no plan knows without them. Searches have {@link SearchIndexesTest}. */
   private static final Set<String> NOT_EXPLAINED =
       Set.of("AttestationMapper.store", "AuditMapper.seal", "SearchMapper.search", "SearchMapper.searchedTo", "SearchMapper.lockFound",
@@ -39,22 +39,28 @@ final class EveryPlanTest {
   private static final List<String> AT_AN_END = List.of("AuditMapper.removeCut audit_event_pkey", "SearchMapper.lastSeq job_pkey",
       "DependencyMapper.anyUnsettled job_dependency_unsettled", "DependencyMapper.takeUnsettled job_dependency_unsettled",
       "FairMapper.find job_pkey", "DatabaseMapper.raiseSequences job_pkey", "DatabaseMapper.sequencesBehind job_pkey",
-      "DatabaseMapper.writtenAhead job_pkey", "IdentityMapper.raiseTokens job_pkey");
+      "DatabaseMapper.writtenAhead job_pkey", "IdentityMapper.raiseTokens job_pkey",
+      "SequenceMapper.finishedMembers sequence_member_finished");
   /** After a restore or an upgrade, and the report that is chosen where it is the quicker one. */
   private static final List<String> MEANT_TO_READ_ALL =
       List.of("LeaseMapper.endAll lease", "LeaseMapper.endAllPaths lease_path_of_lease", "QueueMapper.loadsByWalk job_due",
-          "DowntimeMapper.extendClaims job_due", "DowntimeMapper.extendFileLeases lease_path_of_lease");
+          "DowntimeMapper.extendFileLeases lease_path_of_lease");
   /** The same ones, as far as SQLite has no key for them. */
   private static final List<String> ON_SQLITE = List.of("DatabaseMapper.writtenAhead job", "DependencyMapper.anyUnsettled job_dependency_unsettled",
-      "DependencyMapper.takeUnsettled job_dependency_unsettled", "LeaseMapper.endAll lease", "LeaseMapper.endAllPaths lease_path_of_lease");
+      "DependencyMapper.takeUnsettled job_dependency_unsettled", "LeaseMapper.endAll lease", "LeaseMapper.endAllPaths lease_path_of_lease",
+      "DowntimeMapper.extendFileLeases lease_path_of_lease", "SequenceMapper.finishedMembers sequence_member_finished");
   private static final String OF_THE_CATALOG = "(CommitMapper|DatabaseMapper|ReplicaMapper)\\..*";
   /** The queues of one claim, the webhooks that a server sends to at once, or one row. */
   private static final List<String> WITH_FEW_ROWS =
       List.of("ClaimMapper.claimLimited", "FairMapper.find", "LeaseMapper.release", "LeaseMapper.renew", "WebhookMapper.takeTurns");
   /** Of as many jobs and leases as numbers, which are then under way. */
   private static final List<String> BY_DAY = List.of(
-      "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload, unique_key) "
-          + "select 'j' || n, 'q', 'queued', true, 0, n, 5, n, n, '{}', 'k' || n from numbers",
+      "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, unique_key) "
+          + "select 'j' || n, 'q', 'queued', true, 0, n, 5, n, n, 'k' || n from numbers",
+      "insert into job_definition (seq, job_id, payload) select n, 'j' || n, '{}' from numbers",
+      "insert into job_sequence (queue, sequence_key, last_seq) select 'q', 'k' || n, n from numbers",
+      "insert into sequence_member (seq, queue, sequence_key, place, burst_started_at) select n, 'q', 'k' || n, n, n from numbers",
+      "insert into job_deadline (start_by, job_id) select n, 'j' || n from numbers",
       "update job set state = 'claimed', claimable = false, recheck_at = seq, lease_expires_at = seq, attempts = 1, attempts_used = 1, "
           + "claimed_by = 'local|' || md5(cast(seq % 16 as text)), claim_request_id = gen_random_uuid(), claim_position = 1",
       "insert into job_label (label, seq) select 'l' || n % 100, n from numbers",
@@ -78,7 +84,8 @@ final class EveryPlanTest {
   private static final List<String> BY_NIGHT = List.of(
       "update job set state = 'succeeded', outcome = 'passed', recheck_at = null, lease_expires_at = null, finished_at = seq",
       "update job_dependency set unsettled = false, ended_as = 'passed'", "update lease set state = 'released', ended_at = 1",
-      "update lease_path set held = false", "vacuum analyze");
+      "update lease_path set held = false", "delete from sequence_member", "delete from job_sequence", "delete from job_deadline",
+      "vacuum analyze");
 
   @Test
   void no_statement_reads_all_of_a_table_that_grows_or_of_its_index_but_those_that_are_meant_to() throws SQLException, IOException {

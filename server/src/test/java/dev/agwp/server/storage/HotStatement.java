@@ -59,6 +59,11 @@ record HotStatement(String url, String id, Map<String, Object> parameters, List<
     return counted("seq_scan", "pg_stat_get_xact_numscans");
   }
 
+  /** Returns how many buffers of the tables and their indexes PostgreSQL reads. */
+  long buffers() throws SQLException {
+    return counted("pg_stat_get_xact_blocks_fetched(relid)", "pg_stat_get_xact_blocks_fetched");
+  }
+
   /** The instructions that the virtual machine of SQLite takes for it: some for each row that it reads. */
   long steps() throws SQLException {
     try (Database database = AgwpDatabase.open(url); SqlSession session = database.openSession()) {

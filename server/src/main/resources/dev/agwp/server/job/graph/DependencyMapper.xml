@@ -101,11 +101,19 @@
     returning job_id, after_id, ended_as
   </select>
 
+  <!-- SQLite would prefer the primary key, and read all edges of the job. -->
+  <sql id="open_edges" databaseId="postgresql">job_dependency</sql>
+  <sql id="open_edges" databaseId="sqlite">job_dependency indexed by job_dependency_open</sql>
+  <sql id="failed_edges" databaseId="postgresql">job_dependency</sql>
+  <sql id="failed_edges" databaseId="sqlite">job_dependency indexed by job_dependency_failed</sql>
+
   <!-- Each check reads one entry of a partial index, however many edges the job has. -->
   <select id="blockedAmong" resultType="dev.agwp.server.job.graph.DependencyMapper$Blocked">
     select seq, job_id, state = 'queued' as queued, <include refid="policy"/> as policy,
-           (select 1 from job_dependency where job_dependency.job_id = job.job_id and ended_as is null limit 1) is not null as any_unfinished,
-           (select 1 from job_dependency where job_dependency.job_id = job.job_id and ended_as &lt;&gt; 'passed' limit 1) is not null as any_failed
+           (select 1 from <include refid="open_edges"/> where job_dependency.job_id = job.job_id and ended_as is null limit 1)
+             is not null as any_unfinished,
+           (select 1 from <include refid="failed_edges"/> where job_dependency.job_id = job.job_id and ended_as &lt;&gt; 'passed' limit 1)
+             is not null as any_failed
       from job
      where <include refid="dev.agwp.server.job.store.JobMapper.has_any_id"/>
        and blocked_by is not null

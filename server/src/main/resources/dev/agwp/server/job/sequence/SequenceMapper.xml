@@ -3,8 +3,11 @@
 <!-- Sequences. SQLite uses a partial index only if the statement repeats its condition, so some conditions on status are redundant. -->
 <mapper namespace="dev.agwp.server.job.sequence.SequenceMapper">
 
+  <!-- For lookups by seq. A condition on the plain column would let PostgreSQL scan a whole partial index that it believes to be empty. -->
+  <sql id="unindexed_status">(status || '')</sql>
+
   <!-- Whether the job of the enclosing statement halts its sequence. -->
-  <sql id="is_halting">((select 1 from sequence_member where sequence_member.seq = job.seq and status = 'halted') is not null)</sql>
+  <sql id="is_halting">coalesce((select status = 'halted' from sequence_member where sequence_member.seq = job.seq), false)</sql>
 
   <!-- Whether an earlier job halts the sequence of the enclosing statement's job. -->
   <sql id="is_behind_halt">
@@ -18,6 +21,17 @@
   </sql>
 
   <sql id="is_given_key">queue = value->>'queue' and sequence_key = value->>'key'</sql>
+
+  <sql id="is_wanted_member">queue = wanted_queue and sequence_key = wanted_key and place between first_place and last_place</sql>
+
+  <!-- Joins the rows of "wanted" with their unfinished and halted members. The offset keeps PostgreSQL from scanning the members of all keys. -->
+  <sql id="wanted_members" databaseId="postgresql">
+    wanted
+    cross join lateral (select * from sequence_member where <include refid="is_wanted_member"/> and status &lt;&gt; 'finished' offset 0) as found
+  </sql>
+  <sql id="wanted_members" databaseId="sqlite">
+    wanted cross join sequence_member on <include refid="is_wanted_member"/> and status &lt;&gt; 'finished'
+  </sql>
 
   <select id="createOrLock" resultType="dev.agwp.server.job.sequence.SequenceMapper$Sequence" affectData="true" flushCache="true">
     insert into job_sequence (queue, sequence_key)
@@ -44,7 +58,12 @@
         on conflict (queue, sequence_key) do update set version = excluded.version, last_seq = excluded.last_seq
   </insert>
 
-  <delete id="delete">
+  <!-- The transaction has locked the rows, so their ctid is stable. -->
+  <delete id="delete" databaseId="postgresql">
+    delete from job_sequence
+     where ctid = any (array(select (select ctid from job_sequence where <include refid="is_given_key"/>) from <include refid="dialect.rows"/>))
+  </delete>
+  <delete id="delete" databaseId="sqlite">
     delete from job_sequence where (queue, sequence_key) in (select value->>'queue', value->>'key' from <include refid="dialect.rows"/>)
   </delete>
 
@@ -59,13 +78,14 @@
                          from sequence_member
                         where <include refid="is_given_key"/> and status &lt;&gt; 'finished' and status &lt;&gt; 'halted'
                         order by place desc
-                        limit 1 offset #{limit} - 1), 0) as first_place
+                        limit 1 offset #{limit} - 1), 0) as first_place,
+             9223372036854775807 as last_place
         from <include refid="dialect.rows"/>
     ),
     member as materialized (
       select seq as member_seq, sequence_key, burst_started_at
-        from wanted cross join sequence_member
-       where queue = wanted_queue and sequence_key = wanted_key and place &gt;= first_place and status &lt;&gt; 'finished' and status &lt;&gt; 'halted'
+        from <include refid="wanted_members"/>
+       where status &lt;&gt; 'halted'
        order by seq + 0 desc
     )
     select queue, sequence_key as key, job_id,
@@ -90,19 +110,22 @@
     update sequence_member
        set seq = #{copySeq}, status = 'unfinished'
      where seq = (select seq from job_definition where job_id = #{originalId})
-       and status = 'halted'
+       and <include refid="unindexed_status"/> = 'halted'
     returning (select seq from job_definition where job_id = #{originalId})
   </select>
 
+  <sql id="seqs_that_may_halt">select seq from <include refid="wanted_members"/> where halt_on_failure</sql>
+  <sql id="may_halt" databaseId="postgresql">seq = any (array(<include refid="seqs_that_may_halt"/>))</sql>
+  <sql id="may_halt" databaseId="sqlite">seq in (<include refid="seqs_that_may_halt"/>)</sql>
+
   <update id="clearHalts">
-    with successor as materialized (
-      select value->>'queue' as successor_queue, value->>'key' as successor_key, cast(value->>'seq' as bigint) as successor_seq
+    with wanted as materialized (
+      select value->>'queue' as wanted_queue, value->>'key' as wanted_key, 0 as first_place, cast(value->>'seq' as bigint) - 1 as last_place
         from <include refid="dialect.rows"/>
     )
     update sequence_member
        set halt_on_failure = false, status = case when status = 'halted' then 'finished' else status end
-      from successor
-     where queue = successor_queue and sequence_key = successor_key and place &lt; successor_seq and status &lt;&gt; 'finished' and halt_on_failure
+     where <include refid="may_halt"/>
   </update>
 
   <select id="heads" resultType="dev.agwp.server.job.sequence.SequenceMapper$Head">
@@ -137,11 +160,13 @@
   </update>
 
   <update id="finish">
-    update sequence_member set status = 'finished' where seq <include refid="dialect.is_among_ids"/> and status = 'unfinished'
+    update sequence_member
+       set status = 'finished'
+     where seq <include refid="dialect.is_among_ids"/> and <include refid="unindexed_status"/> = 'unfinished'
   </update>
 
   <update id="skip">
-    update sequence_member set status = 'finished' where seq = #{seq} and status = 'halted'
+    update sequence_member set status = 'finished' where seq = #{seq} and <include refid="unindexed_status"/> = 'halted'
   </update>
 
   <select id="finishedMembers" resultType="dev.agwp.server.job.sequence.SequenceMapper$Position">
@@ -161,7 +186,7 @@
   </select>
 
   <select id="haltingAmong" resultType="long">
-    select seq from sequence_member where seq <include refid="dialect.is_among_ids"/> and status = 'halted'
+    select seq from sequence_member where seq <include refid="dialect.is_among_ids"/> and <include refid="unindexed_status"/> = 'halted'
   </select>
 
 </mapper>

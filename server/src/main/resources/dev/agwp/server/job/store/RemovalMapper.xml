@@ -14,12 +14,25 @@
      where (label, seq) in (select value->>'label', cast(value->>'seq' as bigint) from <include refid="dialect.rows"/>)
   </delete>
 
-  <delete id="deleteDeadlines">
+  <!-- job_deadline and job_sequence may be empty when PostgreSQL analyzes them, and a join would then scan the whole table. -->
+  <delete id="deleteDeadlines" databaseId="postgresql">
+    delete from job_deadline
+     where ctid = any (array(select (select ctid from job_deadline where start_by = cast(value->>'start_by' as bigint) and job_id = value->>'job_id')
+                               from <include refid="dialect.rows"/>))
+  </delete>
+  <delete id="deleteDeadlines" databaseId="sqlite">
     delete from job_deadline
      where (start_by, job_id) in (select cast(value->>'start_by' as bigint), value->>'job_id' from <include refid="dialect.rows"/>)
   </delete>
 
-  <delete id="deleteSequences">
+  <!-- last_seq identifies a row; the other two conditions are for the primary key. -->
+  <delete id="deleteSequences" databaseId="postgresql">
+    delete from job_sequence
+     where queue = any (array(select value->>'queue' from <include refid="dialect.rows"/>))
+       and sequence_key = any (array(select value->>'key' from <include refid="dialect.rows"/>))
+       and last_seq = any (array(select cast(value->>'seq' as bigint) from <include refid="dialect.rows"/>))
+  </delete>
+  <delete id="deleteSequences" databaseId="sqlite">
     delete from job_sequence
      where (queue, sequence_key, last_seq)
            in (select value->>'queue', value->>'key', cast(value->>'seq' as bigint) from <include refid="dialect.rows"/>)
