@@ -46,7 +46,7 @@ final class HostTest {
 
       assertThat(refused.status()).isEqualTo(2);
       assertThat(refused.output()).contains("LC_ALL=C.UTF-8");
-      assertThat(database.rows("select payload from job")).singleElement().asString().contains("caf\u00e9");
+      assertThat(database.rows("select payload from job_definition")).singleElement().asString().contains("caf\u00e9");
     }
   }
 
@@ -59,7 +59,7 @@ final class HostTest {
       command.environment().put("LC_ALL", "C");
 
       assertThat(Command.run(command).output()).contains("An argument contains characters");
-      assertThat(database.rows("select payload from job")).isEmpty();
+      assertThat(database.rows("select payload from job_definition")).isEmpty();
     }
   }
 

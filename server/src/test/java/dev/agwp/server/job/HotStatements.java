@@ -50,8 +50,7 @@ public final class HotStatements {
     statements.put("settleDue", Map.of("dueAtMin", Long.MIN_VALUE, "jobsMax", CALLS));
     statements.put("millisUntilDue", Map.of("dueAtMin", Long.MIN_VALUE));
     statements.put("find", Map.of("jobId", "j1"));
-    statements.put("findLiveByUniqueKey", Map.of("queue", "q0", "uniqueKey", "k1"));
-    statements.put("findLiveByUniqueKeys", Map.of("rows", List.of(new UniqueKey("q0", "k1"), new UniqueKey("q1", "k2"))));
+    statements.put("findByUniqueKeys", Map.of("rows", List.of(new UniqueKey("q0", "k1"), new UniqueKey("q1", "k2"))));
     statements.put("statuses", Map.of("rows", calls));
     statements.put("awaitHeld", Map.of("jobId", "j1", "holder", "local|w"));
     statements.put("heartbeat",

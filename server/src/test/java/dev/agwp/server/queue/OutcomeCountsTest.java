@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.server.storage.Migrations;
+import dev.agwp.server.retention.Retention;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
-import java.util.stream.Stream;
+import java.time.Duration;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -33,40 +33,18 @@ final class OutcomeCountsTest {
   }
 
   @EveryDatabase
-  void changes_by_older_replicas_retention_and_operators_are_counted(TestDatabase database) {
+  void retention_subtracts_deleted_jobs_by_outcome(TestDatabase database) {
     Api api = database.serve();
-    api.post("/v1/jobs", "{\"queue\": \"other\"}").ok();
-    String deleted = api.aClaimedJob("w");
-    String moved = api.aClaimedJob("w");
-    String requeued = api.aClaimedJob("w");
+    for (String outcome : new String[] {"passed", "passed", "failed", "failed", "failed"}) {
+      complete(api, api.aClaimedJob("w"), outcome);
+    }
+    api.server().close();
+    database.change("update job set created_at = 1, finished_at = 1 where seq in (1, 3)");
 
-    database.change("update job set state = 'succeeded', outcome = 'failed', finished_at = 1, recheck_at = null where queue = 'q'");
-    assertThat(outcomes(api, "q")).isEqualTo("0 passed, 3 failed");
-    database.change("insert into job (job_id, queue, state, outcome, claimable, priority, run_at, max_attempts, created_at, updated_at, payload) "
-        + "values ('inserted', 'q', 'succeeded', 'failed', false, 0, 1, 1, 1, 1, '{}')");
-    assertThat(outcomes(api, "q")).isEqualTo("0 passed, 4 failed");
-    database.deleteJobs("job_id = '" + deleted + "'");
-    database.change("update job set queue = 'other' where job_id = '" + moved + "'");
-    database.change("update job set state = 'queued', outcome = null, finished_at = null where job_id = '" + requeued + "'");
+    Api deleting = database.serve(new Retention(Duration.ofDays(1), null, null, null, null, null, null, null));
 
-    assertThat(outcomes(api, "q")).isEqualTo("0 passed, 1 failed");
-    assertThat(outcomes(api, "other")).isEqualTo("0 passed, 1 failed");
-  }
-
-  @EveryDatabase
-  void upgrade_counts_earlier_and_concurrent_failures_once(TestDatabase database) {
-    Api api = database.serve();
-    complete(api, api.aClaimedJob("w"), "passed");
-    complete(api, api.aClaimedJob("w"), "failed");
-    awaitSummed(database);
-    // This is the state after the first of the two migrations.
-    database.change("delete from job_ended where state = 'failed'");
-    complete(api, api.aClaimedJob("w"), "failed");
-
-    String script = database.rows("select script from schema_history where script like '%outcomes_fill.sql'").get(0);
-    Stream.of(Migrations.text((database.isPostgresql() ? "postgresql/" : "sqlite/") + script).split(";\\s*")).forEach(database::change);
-
-    assertThat(outcomes(api, "q")).isEqualTo("1 passed, 2 failed");
+    await().until(() -> database.number("select count(*) from job") == 3);
+    assertThat(outcomes(deleting, "q")).isEqualTo("1 passed, 2 failed");
   }
 
   private static void complete(Api api, String jobId, String outcome) {
@@ -79,6 +57,6 @@ final class OutcomeCountsTest {
   }
 
   private static void awaitSummed(TestDatabase database) {
-    await().until(() -> database.number("select count(*) from job_ended_change") == 0);
+    await().until(() -> database.number("select count(*) from job_count_change") == 0);
   }
 }

@@ -23,14 +23,14 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class QueueLoadTest {
   private static final long HOUR_MS = Duration.ofHours(1).toMillis();
   private static final List<String> QUEUES = IntStream.range(10, 70).mapToObj(i -> "q" + i).toList();
-  private static final String COLUMNS = "state, claimable, recheck_at, run_at, lease_expires_at, attempts_used, blocked";
+  private static final String COLUMNS = "state, claimable, recheck_at, run_at, lease_expires_at, attempts_used, blocked_by";
   /** Their {@link #COLUMNS}, as the statements of the job mappers leave them. */
   private static final List<String> KINDS_OF_JOBS = List.of(
       "'queued', true, null, PAST, null, 0, null",
       "'queued', false, FUTURE, FUTURE, null, 0, null",
       // Has come due, and nobody has looked yet.
       "'queued', false, PAST, PAST, null, 0, null",
-      "'queued', false, null, PAST, null, 0, true",
+      "'queued', false, null, PAST, null, 0, 'after'",
       "'claimed', false, FUTURE, 1, FUTURE, 1, null",
       // Kept by heartbeats.
       "'claimed', false, PAST, 1, FUTURE, 1, null",
@@ -85,7 +85,7 @@ final class QueueLoadTest {
     api.call("heartbeat", api.aClaimedJob("w"), "w").ok();
     api.aClaimedJob("w");
     database.expireLease(api.aClaimedJob("w"));
-    await().until(() -> database.number("select count(*) from job_ended_change") == 0);
+    await().until(() -> database.number("select count(*) from job_count_change") == 0);
 
     JsonNode listed = api.get("/v1/queues").ok().get("queues").get(0);
 
@@ -100,13 +100,11 @@ final class QueueLoadTest {
 
   /** No server runs, so that what has come due stays as it is. */
   private static void store(TestDatabase database, List<String> jobs) {
-    database.change("insert into job (job_id, max_attempts, created_at, updated_at, payload, queue, priority, " + COLUMNS + ") values "
-        + IntStream.range(0, jobs.size()).mapToObj(i -> "('j" + i + "', 5, 1, 1, '{}', " + jobs.get(i) + ")").collect(Collectors.joining(", ")));
+    database.insertJobs("insert into job (job_id, max_attempts, created_at, updated_at, queue, priority, " + COLUMNS + ") values "
+        + IntStream.range(0, jobs.size()).mapToObj(i -> "('j" + i + "', 5, 1, 1, " + jobs.get(i) + ")").collect(Collectors.joining(", ")));
     if (database.isPostgresql()) {
-      try (Database opened = AgwpDatabase.open(database.url())) {
-        // Some are left, as on a server at work.
-        opened.inTransaction(tx -> CountMapper.of(tx).sumChanges(jobs.size() / 2));
-      }
+      // Some changes are not added to the totals yet, as on a busy server.
+      database.change("with moved as (delete from job_count where queue like '%1' returning *) insert into job_count_change select * from moved");
     }
   }
 
@@ -125,7 +123,7 @@ final class QueueLoadTest {
   private List<String> read(TestDatabase database, List<String> queues) {
     String counts = List.of("queued", "claimed", "succeeded", "dead", "cancelled").stream()
         .map(state -> "count(*) filter (where state = '" + state + "')").collect(Collectors.joining(", "));
-    String since = "case when state = 'queued' and blocked is null then run_at when attempts_used < max_attempts then lease_expires_at end";
+    String since = "case when state = 'queued' and blocked_by is null then run_at when attempts_used < max_attempts then lease_expires_at end";
     String hours = "coalesce((" + now + " - min(" + since + ") filter (where " + since + " <= " + now + ")) / " + HOUR_MS + ", -1)";
     return queues.stream()
         .map(queue -> queue + "|" + database.rows("select " + counts + ", " + hours + " from job where queue = '" + queue + "'").get(0)).toList();

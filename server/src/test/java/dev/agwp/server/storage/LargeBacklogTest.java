@@ -24,9 +24,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class LargeBacklogTest {
   private static final int JOBS = Integer.getInteger("backlog.jobs", Thorough.ASKED ? 100_000 : 10_000);
   private static final String COLUMNS = "insert into job (job_id, queue, state, claimable, recheck_at, priority, run_at, "
-      + "max_attempts, created_at, updated_at, payload) ";
+      + "max_attempts, created_at, updated_at) ";
   private static final String VALUES = "'j' || n, 'q' || (n % 2), 'queued', n % 10 <> 0, "
-      + "case when n % 10 = 0 then 4102444800000 end, n % 7, case when n % 10 = 0 then 4102444800000 else n end, 5, n, n, '{}'";
+      + "case when n % 10 = 0 then 4102444800000 end, n % 7, case when n % 10 = 0 then 4102444800000 else n end, 5, n, n";
 
   /** The first one has just been filled: the planner knows nothing of it yet. */
   static IntStream backlogs() {
@@ -40,18 +40,18 @@ final class LargeBacklogTest {
       Api api = database.serve();
       database.change("alter table job set (autovacuum_enabled = false)");
       // Claimed from the start: a row that is updated leaves one behind, which is read for as long as anybody may still see it.
-      database.change(COLUMNS.replace(") ", ", claimed_by, attempts, attempts_used) ") + "select "
+      database.insertJobs(COLUMNS.replace(") ", ", claimed_by, attempts, attempts_used) ") + "select "
           + VALUES.replace("'queued', n % 10 <> 0", "'claimed', false") + ", 'local|w', 1, 1 from generate_series(1, 32) as g (n)");
-      database.change(COLUMNS + "select " + VALUES + " from generate_series(33, " + jobs + ") as g (n)");
+      database.insertJobs(COLUMNS + "select " + VALUES + " from generate_series(33, " + jobs + ") as g (n)");
       database.change("insert into queue (name, created_at) values ('q0', 1), ('q1', 1)");
       if (jobs == JOBS) {
-        database.change("vacuum analyze job");
+        database.change("vacuum analyze job, job_definition");
       }
 
       for (Map.Entry<String, HotStatement> hot : hotStatements(database).entrySet()) {
         JsonNode plan = new ObjectMapper().readTree(hot.getValue().explained("explain (generic_plan, format json) ").get(0));
         assertThat(plan.findParents("Relation Name")).as(hot.getKey())
-            .noneMatch(node -> node.get("Relation Name").asText().equals("job") && node.get("Node Type").asText().equals("Seq Scan"));
+            .noneMatch(node -> node.get("Relation Name").asText().matches("job(_definition)?") && node.get("Node Type").asText().equals("Seq Scan"));
         // 32 jobs are asked for, of each of two queues at most; a row that is found and then updated counts twice.
         assertThat(hot.getValue().rowsRead()).as(hot.getKey()).isLessThanOrEqualTo(4 * 32L);
         if (hot.getKey().startsWith("claim")) {
@@ -70,7 +70,7 @@ final class LargeBacklogTest {
       for (Map.Entry<String, HotStatement> hot : hotStatements(database).entrySet()) {
         JsonNode plan = new ObjectMapper().readTree(hot.getValue().explained("explain (generic_plan, format json) ").get(0));
         assertThat(plan.findParents("Relation Name")).as(hot.getKey())
-            .filteredOn(node -> node.get("Relation Name").asText().equals("job") && node.has("Index Name"))
+            .filteredOn(node -> node.get("Relation Name").asText().matches("job(_definition)?") && node.has("Index Name"))
             .allMatch(node -> node.has("Index Cond") || node.get("Index Name").asText().equals("job_due"))
             .noneMatch(node -> node.get("Index Name").asText().equals("job_by_state"));
       }
@@ -81,13 +81,13 @@ final class LargeBacklogTest {
   void every_statement_of_a_job_on_sqlite_finds_its_rows_by_an_index() throws SQLException {
     try (TestDatabase database = TestDatabase.sqlite()) {
       Api api = database.serve();
-      database.change("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + JOBS + ") "
+      database.insertJobs("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + JOBS + ") "
           + COLUMNS + "select " + VALUES + " from numbers");
       database.change("insert into queue (name, created_at) values ('q0', 1), ('q1', 1)");
 
       for (Map.Entry<String, HotStatement> hot : hotStatements(database).entrySet()) {
         List<String> plan = hot.getValue().explained("explain query plan ");
-        assertThat(plan).as(hot.getKey()).noneMatch(step -> step.matches("SCAN job( .*)?"));
+        assertThat(plan).as(hot.getKey()).noneMatch(step -> step.matches("SCAN job(_definition)?( .*)?"));
         if (hot.getKey().startsWith("claim")) {
           assertThat(plan).anyMatch(step -> step.contains("SEARCH job USING INDEX job_claim_order"));
         }

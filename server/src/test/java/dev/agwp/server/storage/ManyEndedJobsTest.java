@@ -31,13 +31,13 @@ final class ManyEndedJobsTest {
   /** Enough for the JVM to warm up. */
   private static final int TRIES = 1_000;
   private static final String ROWS = "with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + JOBS + ") "
-      + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload) "
-      + "select 'j' || n, 'q' || (n % " + QUEUES + "), 'succeeded', 1 = 0, 0, n, 5, n, n, '{}' from numbers";
+      + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at) "
+      + "select 'j' || n, 'q' || (n % " + QUEUES + "), 'succeeded', 1 = 0, 0, n, 5, n, n from numbers";
 
   @EveryDatabase
   void the_depth_of_a_queue_is_told_without_a_look_at_the_jobs_that_ended(TestDatabase database) throws SQLException {
     Api api = database.serve();
-    database.change(ROWS);
+    database.insertJobs(ROWS);
     database.change("insert into queue (name, created_at) select distinct queue, 1 from job");
     String waits = api.post("/v1/jobs", "{\"queue\": \"q7\"}").ok().get("job_id").asText();
     settle(database);
@@ -58,10 +58,10 @@ final class ManyEndedJobsTest {
     assertThat(api.get("/metrics").text().lines().filter(line -> line.startsWith("agwp_queue_depth{"))).hasSize(5 * QUEUES);
     if (TIMED) {
       time(database, api, "all succeeded");
-      database.change(oneInEachQueue("dead").replace("'succeeded'", "'dead'"));
-      database.change(oneInEachQueue("cancelled").replace("'succeeded'", "'cancelled'"));
+      database.insertJobs(oneInEachQueue("dead").replace("'succeeded'", "'dead'"));
+      database.insertJobs(oneInEachQueue("cancelled").replace("'succeeded'", "'cancelled'"));
       time(database, api, "and a dead and a cancelled one in each queue");
-      database.change(waiting(oneInEachQueue("queued")));
+      database.insertJobs(waiting(oneInEachQueue("queued")));
       time(database, api, "and one that waits in each queue");
     }
   }
@@ -69,7 +69,7 @@ final class ManyEndedJobsTest {
   @Test
   void a_backlog_is_counted_and_its_oldest_found_without_reading_it() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql()) {
-      database.change(waiting(ROWS).replace("% " + QUEUES, "% 1").replace("0, n, 5", "n % 3, n, 5"));
+      database.insertJobs(waiting(ROWS).replace("% " + QUEUES, "% 1").replace("0, n, 5", "n % 3, n, 5"));
       database.change("vacuum analyze job");
 
       assertThat(ofAllQueues(database, "loadsByLook").rowsRead()).as("two for each priority").isLessThanOrEqualTo(2 * 3);
@@ -88,9 +88,10 @@ final class ManyEndedJobsTest {
   void postgresql_leaves_the_jobs_that_ended_alone_though_all_waited_when_it_last_looked() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql()) {
       database.change("alter table job set (autovacuum_enabled = false)");
-      database.change(waiting(ROWS).replace("n < " + JOBS, "n < 5000"));
+      database.insertJobs(waiting(ROWS).replace("n < " + JOBS, "n < 5000"));
       database.change("analyze job");
       database.change("update job set state = 'succeeded', claimable = false where seq > 1");
+      database.recount();
       database.change("vacuum job");
 
       assertThat(ofAllQueues(database, "loadsByWalk").rowsRead()).isEqualTo(1);
@@ -113,7 +114,7 @@ final class ManyEndedJobsTest {
 
   /** All ended in one instant here; a server at work has those of a second to add up. */
   private static void settle(TestDatabase database) {
-    await().atMost(Duration.ofMinutes(30)).until(() -> database.rows("select queue from job_ended_change limit 1").isEmpty());
+    await().atMost(Duration.ofMinutes(30)).until(() -> database.rows("select queue from job_count_change limit 1").isEmpty());
     database.change(database.isPostgresql() ? "vacuum analyze" : "analyze job");
   }
 
@@ -132,9 +133,10 @@ final class ManyEndedJobsTest {
   void a_list_of_jobs_reads_what_it_shows_and_little_more_whatever_it_is_asked_for() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql()) {
       Api api = database.serve();
-      database.change(ROWS);
+      database.insertJobs(ROWS);
       database.change("insert into queue (name, created_at) select distinct queue, 1 from job");
       database.change("update job set state = 'dead' where seq <= 10");
+      database.recount();
       database.change("vacuum analyze job");
       int page = 10;
       List<String> all = List.of("queued", "claimed", "succeeded", "dead", "cancelled");
@@ -153,7 +155,7 @@ final class ManyEndedJobsTest {
   @Test
   void a_rare_state_is_looked_up_though_nearly_all_jobs_are_of_one_queue_and_succeeded() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql()) {
-      database.change(ROWS.replace("% " + QUEUES, "% 1"));
+      database.insertJobs(ROWS.replace("% " + QUEUES, "% 1"));
       database.change("insert into queue (name, created_at) values ('q0', 1)");
       database.change("vacuum analyze job");
 
@@ -170,7 +172,7 @@ final class ManyEndedJobsTest {
   @Test
   void sqlite_finds_the_newest_of_a_state_that_is_not_rare_without_reading_the_others() throws SQLException {
     try (TestDatabase database = TestDatabase.sqlite()) {
-      database.change(ROWS.replace("% " + QUEUES, "% 2"));
+      database.insertJobs(ROWS.replace("% " + QUEUES, "% 2"));
       database.change("insert into queue (name, created_at) select distinct queue, 1 from job");
 
       assertThat(newest(database, null, List.of("succeeded"), 10, null).steps()).isLessThan(JOBS / 10);

@@ -6,14 +6,13 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.app.AgwpCommand;
 import dev.agwp.app.AgwpCommand.Running;
+import dev.agwp.server.retention.Retention;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
-import dev.agwp.testing.Checkout;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +24,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -35,20 +33,20 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class EndedCountsTest {
   private static final int CALLERS = 8;
   private static final int STEPS = 60;
+  private static final Duration SOON = Duration.ofMinutes(1);
+  private static final Duration DAY = Duration.ofDays(1);
   /** To remove them takes seconds. */
   private static final int LONG_DEAD_JOBS = 10_000;
   private static final String LONG_DEAD = "with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + LONG_DEAD_JOBS
-      + ") insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, finished_at, payload) "
-      + "select 'j' || n, 'old', 'dead', 1 = 0, 0, 1, 5, 1, 1, 1, '{}' from numbers";
-  private static final String COUNTED = "select queue, state, count(*) from job where state in ('succeeded', 'dead', 'cancelled') "
-      + "group by queue, state union all select queue, 'all', count(*) from job group by queue";
-  private static final String TOLD = "select queue, state, sum(jobs) from job_ended_now group by queue, state having sum(jobs) <> 0";
-  private static final String COUNTED_BY_QUEUE = "select queue, count(*), count(*) filter (where state = 'succeeded'), "
-      + "count(*) filter (where state = 'dead'), count(*) filter (where state = 'cancelled') from job group by queue";
-  private static final String TOLD_BY_QUEUE = "select queue, sum(jobs), sum(succeeded), sum(dead), sum(cancelled) from job_count_now group by queue";
-  /** All in one statement, which sees one moment. */
-  private static final String DIFFERENCES = "select (select count(*) from (" + COUNTED + " except " + TOLD + ") as missing) "
-      + "+ (select count(*) from (" + COUNTED_BY_QUEUE + " except " + TOLD_BY_QUEUE + ") as missing)";
+      + ") insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, finished_at) "
+      + "select 'j' || n, 'old', 'dead', 1 = 0, 0, 1, 5, 1, 1, 1 from numbers";
+  private static final String COUNTED = "select queue, count(*), count(*) filter (where state = 'succeeded'), "
+      + "count(*) filter (where outcome = 'failed'), count(*) filter (where state = 'dead'), count(*) filter (where state = 'cancelled') "
+      + "from job group by queue";
+  private static final String STORED = "select queue, sum(jobs), sum(succeeded), sum(failed), sum(dead), sum(cancelled) "
+      + "from (select * from job_count union all select * from job_count_change) as counts group by queue";
+  /** One statement, so that both sides see the same snapshot. */
+  private static final String DIFFERENCES = "select count(*) from (" + COUNTED + " except " + STORED + ") as missing";
 
   @TempDir
   private Path folder;
@@ -72,15 +70,24 @@ final class EndedCountsTest {
       assertThat(threads.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
     }
 
-    assertThat(database.rows(TOLD)).containsExactlyInAnyOrderElementsOf(database.rows(COUNTED)).hasSizeGreaterThan(3);
-    assertDepthsAreCounts(database, servers.get(0));
+    await().atMost(SOON).untilAsserted(() -> assertDepthsAreCounts(database, servers.get(0)));
+    assertThat(database.rows("select distinct error_reason from job")).contains("superseded", "dependency_failed", "not_started", "lease_expired");
+    servers.forEach(api -> api.server().close());
+
+    // Retention deletes every other finished job.
+    long before = database.number("select count(*) from job");
+    database.change("update job set created_at = 1, finished_at = 1 where finished_at is not null and seq % 2 = 0");
+    Api deleting = database.serve(new Retention(DAY, DAY, DAY, null, null, null, null, null));
+    await().atMost(SOON).until(() -> database.number("select count(*) from job") < before * 0.9);
+    assertThat(database.number(DIFFERENCES)).isZero();
+    await().atMost(SOON).untilAsserted(() -> assertDepthsAreCounts(database, deleting));
   }
 
   @EveryDatabase
   @Thorough
   void a_server_that_is_killed_while_jobs_end_and_are_removed_leaves_the_counts_exact(TestDatabase database) throws IOException {
     database.change("insert into queue (name, created_at) values ('old', 1)");
-    database.change(LONG_DEAD);
+    database.insertJobs(LONG_DEAD);
     List<CompletableFuture<Void>> callers;
     try (Running server = new AgwpCommand(folder).start("serve", "--port", "0", "--db", database.url(), "--retain-dead", "1d")) {
       Api api = Api.at(server.address());
@@ -98,7 +105,8 @@ final class EndedCountsTest {
     }
 
     assertThat(database.number(DIFFERENCES)).isZero();
-    assertDepthsAreCounts(database, database.serve());
+    Api restarted = database.serve();
+    await().atMost(SOON).untilAsserted(() -> assertDepthsAreCounts(database, restarted));
   }
 
   private static void assertDepthsAreCounts(TestDatabase database, Api api) {
@@ -109,35 +117,65 @@ final class EndedCountsTest {
     }
   }
 
-  /** Jobs end in every way, are retried and are removed. */
+  /** Enqueues jobs, finishes them in every way, and retries them. A call may be rejected because another caller has changed the job. */
   private static void work(TestDatabase database, Api api, String worker, Random random) {
     for (int step = 0; step < STEPS; step++) {
-      String queue = "q" + random.nextInt(2);
-      String jobId = api.post("/v1/jobs", "{\"queue\": \"" + queue + "\"}").ok().get("job_id").asText();
-      switch (random.nextInt(6)) {
-        case 0 -> api.cancel(jobId);
-        case 1 -> {
+      String queue = "\"queue\": \"q" + random.nextInt(2) + "\"";
+      String jobId = enqueue(api, queue);
+      String sequence = "\"sequence_key\": \"k" + random.nextInt(3) + "\", \"sequence_mode\": " + oneOf(random, "wait", "replace", "cancel");
+      switch (random.nextInt(12)) {
+        case 0 -> {
+          enqueue(api, queue, "\"after\": [\"" + jobId + "\"]");
           api.cancel(jobId);
-          api.retry(jobId);
         }
-        case 2 -> database.deleteJobs("job_id = '" + jobId + "'");
-        default -> api.post("/v1/jobs/claim", "{\"queues\": [\"" + queue + "\"], \"worker\": \"" + worker + "\", \"max_jobs\": 3}").ok().get("jobs")
-            .forEach(job -> end(database, api, job.get("job_id").asText(), worker, random));
+        case 1 -> {
+          enqueue(api, queue, "\"after\": [\"" + jobId + "\"]");
+          api.cancel(jobId);
+          retryOrRerun(api, jobId, random);
+        }
+        case 2, 3 -> enqueue(api, queue, sequence);
+        case 4 -> enqueue(api, queue, "\"start_by\": \"2020-01-01T00:00:00Z\"");
+        case 5 -> api.post("/v1/job-changes",
+            "{" + queue + ", \"labels\": [\"bulk\"], \"change\": " + oneOf(random, "cancel", "retry", "release") + "}");
+        case 6 -> enqueue(api, queue, "\"labels\": [\"bulk\"]", "\"priority\": 1");
+        case 7 -> expire(database, api, worker);
+        default -> api.post("/v1/jobs/claim", "{\"queues\": [\"q" + random.nextInt(2) + "\"], \"worker\": \"" + worker + "\", \"max_jobs\": 3}").ok()
+            .get("jobs").forEach(job -> finish(api, job.get("job_id").asText(), worker, random));
       }
     }
   }
 
-  private static void end(TestDatabase database, Api api, String jobId, String worker, Random random) {
+  private static String enqueue(Api api, String... fields) {
+    return api.post("/v1/jobs", "{" + String.join(", ", fields) + "}").ok().get("job_id").asText();
+  }
+
+  private static String oneOf(Random random, String... values) {
+    return "\"" + values[random.nextInt(values.length)] + "\"";
+  }
+
+  /** Lets the lease of a job's last attempt expire. */
+  private static void expire(TestDatabase database, Api api, String worker) {
+    String jobId = enqueue(api, "\"queue\": \"" + worker + "\"", "\"max_attempts\": 1");
+    api.post("/v1/jobs/claim", "{\"queues\": [\"" + worker + "\"], \"worker\": \"" + worker + "\"}").ok();
+    database.change("update job set lease_expires_at = 1, recheck_at = 1 where state = 'claimed' and job_id = '" + jobId + "'");
+  }
+
+  private static void finish(Api api, String jobId, String worker, Random random) {
     if (random.nextInt(3) == 0) {
       api.call("fail", jobId, worker, "\"terminal\": true");
-      if (random.nextBoolean()) {
-        api.retry(jobId);
-      }
     } else {
-      api.call("complete", jobId, worker);
-      if (random.nextInt(4) == 0) {
-        database.deleteJobs("job_id = '" + jobId + "'");
-      }
+      api.post("/v1/jobs/" + jobId + "/complete", "{\"worker\": \"" + worker + "\", \"outcome\": " + oneOf(random, "passed", "failed") + "}");
+    }
+    if (random.nextInt(3) == 0) {
+      retryOrRerun(api, jobId, random);
+    }
+  }
+
+  private static void retryOrRerun(Api api, String jobId, Random random) {
+    if (random.nextBoolean()) {
+      api.retry(jobId);
+    } else {
+      api.rerun(jobId);
     }
   }
 
@@ -149,61 +187,10 @@ final class EndedCountsTest {
     }
     api.cancel(api.aQueuedJob()).ok();
 
-    await().until(() -> database.number("select count(*) from job_ended_change") == 0);
+    await().until(() -> database.number("select count(*) from job_count_change") == 0);
 
-    assertThat(database.rows("select state, jobs from job_ended order by state")).containsExactly("all|4", "cancelled|1", "succeeded|3");
+    assertThat(database.rows("select jobs, succeeded, cancelled from job_count")).containsExactly("4|3|1");
     assertThat(api.get("/v1/queues/q").ok().at("/depth/succeeded").asLong()).isEqualTo(3);
-  }
-
-  @EveryDatabase
-  void completions_of_this_server_and_of_an_older_one_are_each_counted_once(TestDatabase database) {
-    Api api = database.serve();
-    String rerun = api.aClaimedJob("w");
-    api.call("complete", api.aClaimedJob("w"), "w").ok();
-    for (int repeat = 0; repeat < 2; repeat++) {
-      api.post("/v1/jobs/" + rerun + "/complete", "{\"worker\": \"w\", \"fencing_token\": 1, \"outcome\": \"failed\"}").ok();
-    }
-    assertDepthsAreCounts(database, api);
-
-    // An older server leaves claim_position unchanged, whether or not this server has completed the job before.
-    database.change("update job set state = 'queued', outcome = null where job_id = '" + rerun + "'");
-    database.change("update job set state = 'succeeded', outcome = 'failed', lease_expires_at = null, recheck_at = null where job_id in ('" + rerun
-        + "', '" + api.aClaimedJob("w") + "')");
-
-    assertDepthsAreCounts(database, api);
-    assertThat(api.get("/v1/queues/q").ok().at("/depth/failed").asLong()).isEqualTo(2);
-  }
-
-  @EveryDatabase
-  void what_an_operator_does_by_hand_is_counted_too(TestDatabase database) {
-    Api api = database.serve();
-    api.cancel(api.aQueuedJob()).ok();
-
-    database.change("insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload) "
-        + "select 'copy', queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload from job");
-    assertThat(api.get("/v1/queues/q").ok().at("/depth/cancelled").asLong()).isEqualTo(2);
-    database.change(database.isPostgresql() ? "truncate job" : "delete from job");
-
-    assertThat(api.get("/v1/queues/q").ok().at("/depth/cancelled").asLong()).isZero();
-  }
-
-  @EveryDatabase
-  void jobs_that_an_operator_puts_on_another_queue_are_counted_there(TestDatabase database) {
-    Api api = database.serve();
-    api.call("complete", api.aClaimedJob("w"), "w").ok();
-    api.aClaimedJob("w");
-    String revived = api.aQueuedJob();
-    api.cancel(revived).ok();
-    String ended = api.aQueuedJob();
-    api.aQueuedJob();
-    api.post("/v1/jobs", "{\"queue\": \"other\"}").ok();
-
-    database.change("update job set queue = 'other', state = case job_id when '" + revived + "' then 'queued' when '" + ended
-        + "' then 'dead' else state end");
-
-    assertDepthsAreCounts(database, api);
-    assertThat(api.get("/v1/queues/other").ok().get("depth").toString())
-        .isEqualTo("{\"queued\":3,\"claimed\":1,\"succeeded\":1,\"dead\":1,\"cancelled\":0,\"passed\":1,\"failed\":0}");
   }
 
   @EveryDatabase
@@ -213,73 +200,5 @@ final class EndedCountsTest {
     database.change("insert into queue (name, created_at) values ('a\"b\\c\nd', 1)");
 
     assertThat(api.get("/metrics").text().lines()).contains("agwp_queue_depth{queue=\"a\\\"b\\\\c\\nd\",state=\"queued\"} 0.0");
-  }
-
-  @EveryDatabase
-  void jobs_that_ended_before_an_upgrade_are_counted_by_it_and_those_that_end_meanwhile_once(TestDatabase database) throws IOException {
-    Api api = database.serve();
-    api.call("complete", api.aClaimedJob("w"), "w").ok();
-    api.server().close();
-    // As it is after the first half of the upgrade.
-    database.change("delete from job_ended");
-    database.change("delete from job_ended_change");
-    Api meanwhile = database.serve();
-    meanwhile.cancel(meanwhile.aQueuedJob()).ok();
-    meanwhile.server().close();
-    if (database.isPostgresql()) {
-      database.change("insert into job_ended_change (queue, state, jobs) select queue, state, jobs from job_ended");
-      database.change("delete from job_ended");
-    }
-
-    migrate(database, "0013_counts_fill.sql");
-    migrate(database, "0029_all_jobs_fill.sql");
-
-    assertThat(database.serve().get("/v1/queues/q").ok().get("depth").toString())
-        .isEqualTo("{\"queued\":0,\"claimed\":0,\"succeeded\":1,\"dead\":0,\"cancelled\":1,\"passed\":1,\"failed\":0}");
-  }
-
-  @EveryDatabase
-  void jobs_that_waited_before_an_upgrade_are_counted_by_it_and_those_that_come_and_go_meanwhile_once(TestDatabase database) throws IOException {
-    Api api = database.serve();
-    api.aClaimedJob("w");
-    String removed = api.aQueuedJob();
-    api.aQueuedJob();
-    await().until(() -> database.number("select count(*) from job_ended_change") == 0);
-    // As it is after the first half of the upgrade.
-    database.change("delete from job_ended where state = 'all'");
-    api.aQueuedJob();
-    api.aQueuedJob();
-    database.deleteJobs("job_id = '" + removed + "'");
-
-    migrate(database, "0029_all_jobs_fill.sql");
-
-    assertThat(api.get("/v1/queues/q").ok().get("depth").toString())
-        .isEqualTo("{\"queued\":3,\"claimed\":1,\"succeeded\":0,\"dead\":0,\"cancelled\":0,\"passed\":0,\"failed\":0}");
-  }
-
-  @EveryDatabase
-  void what_was_counted_by_state_before_an_upgrade_is_counted_by_queue_after_it(TestDatabase database) throws IOException {
-    Api api = database.serve();
-    api.call("complete", api.aClaimedJob("w"), "w").ok();
-    api.call("fail", api.aClaimedJob("w"), "w", "\"terminal\": true").ok();
-    IntStream.range(0, 2).forEach(i -> api.cancel(api.aQueuedJob()).ok());
-    api.aQueuedJob();
-    await().until(() -> database.number("select count(*) from job_ended_change") == 0);
-    database.change("delete from job_count");
-
-    database.change(Stream.of(script(database, "0030_queue_counts_expand.sql").split("\n\n")).filter(part -> part.startsWith("insert into job_count"))
-        .findFirst().orElseThrow());
-
-    assertThat(api.get("/v1/queues/q").ok().get("depth").toString())
-        .isEqualTo("{\"queued\":1,\"claimed\":0,\"succeeded\":1,\"dead\":1,\"cancelled\":2,\"passed\":1,\"failed\":0}");
-  }
-
-  private static void migrate(TestDatabase database, String file) throws IOException {
-    Stream.of(script(database, file).split(";\\s*")).forEach(database::change);
-  }
-
-  private static String script(TestDatabase database, String file) throws IOException {
-    String kind = database.isPostgresql() ? "postgresql" : "sqlite";
-    return Files.readString(Checkout.path("server/src/main/resources/dev/agwp/server/storage/migrations", kind, file));
   }
 }

@@ -113,7 +113,7 @@ final class AnswerMemoryTest {
 
   private static void largeJobs(TestDatabase database, Api api, int count) {
     api.post("/v1/jobs/batch", "{\"jobs\": [" + String.join(",", Collections.nCopies(count, "{\"queue\": \"q\"}")) + "]}").ok();
-    database.change("update job set payload = '" + LARGE + "'");
+    database.change("update job_definition set payload = '" + LARGE + "'");
   }
 
   private static String heartbeats(JsonNode jobs) {

@@ -74,10 +74,45 @@ final class HeldSnapshotTest {
 
     api.call("release", old, "w").ok();
     assertThat(claimed("\"lease_seconds\": 1")).as("released").containsExactly(old);
-    await().until(() -> database.number("select count(*) from job where claimable and job_id = '" + old + "'") == 1);
+    awaitClaimable(old);
     assertThat(claimed()).as("after its lease").containsExactly(old);
     String backdated = api.aQueuedJob(LONG_AGO);
     assertThat(claimed()).as("enqueued for the past").containsExactly(backdated);
+  }
+
+  @Test
+  void jobs_that_a_bulk_operation_or_a_delay_puts_behind_a_bookmark_are_claimed_first() throws SQLException {
+    holdASnapshot(0);
+    String held = api.aClaimedJob("w", LONG_AGO, "\"labels\": [\"held\"]");
+    String moved = api.aQueuedJob("\"delay_seconds\": 3600", "\"labels\": [\"moved\"]");
+    String delayed = api.aQueuedJob("\"delay_seconds\": 3600");
+    awaitBookmarks(1);
+    enqueue(10, 0);
+
+    api.post("/v1/job-changes", "{\"change\": \"release\", \"labels\": [\"held\"]}").ok();
+    awaitClaimable(held);
+    assertThat(claimed()).as("taken from its worker").containsExactly(held);
+    api.post("/v1/job-changes", "{\"change\": \"move\", \"labels\": [\"moved\"], " + LONG_AGO + "}").ok();
+    awaitClaimable(moved);
+    assertThat(claimed()).as("moved to the past").containsExactly(moved);
+    // As if the server noticed the end of the delay much too late.
+    database.change("update job set run_at = 1, recheck_at = extract(epoch from clock_timestamp()) * 1000 where job_id = '" + delayed + "'");
+    awaitClaimable(delayed);
+    assertThat(claimed()).as("after its delay").containsExactly(delayed);
+  }
+
+  @Test
+  void debounced_job_whose_maximum_delay_has_passed_is_claimed_first() throws SQLException {
+    holdASnapshot(0);
+    String debounced = "\"sequence_key\": \"k\", \"sequence_mode\": \"replace\", \"delay_seconds\": 3600, \"max_delay_seconds\": 3600";
+    api.aQueuedJob(debounced);
+    database.change("update sequence_member set burst_started_at = burst_started_at - 7200000");
+    awaitBookmarks(1);
+    enqueue(10, 0);
+
+    String successor = api.aQueuedJob(debounced);
+
+    assertThat(claimed()).containsExactly(successor);
   }
 
   @Test
@@ -96,6 +131,10 @@ final class HeldSnapshotTest {
     enqueue(GONE, priority);
     database.change("update job set claimable = false, state = 'claimed', recheck_at = run_at, lease_expires_at = run_at, claimed_by = 'local|w';"
         + "update job set state = 'cancelled', recheck_at = null, lease_expires_at = null, finished_at = updated_at");
+  }
+
+  private void awaitClaimable(String jobId) {
+    await().atMost(SOON).until(() -> database.number("select count(*) from job where claimable and job_id = '" + jobId + "'") == 1);
   }
 
   private void awaitBookmarks(int queues) {

@@ -52,8 +52,8 @@ final class LookoutTest {
   void each_minute_the_indexes_are_read_from_their_heads_and_meanwhile_the_last_bookmarks_stay() {
     untilItFinds();
     database.change("insert into queue (name, created_at) values ('q', 1);"
-        + "insert into job (job_id, queue, state, claimable, priority, run_at, recheck_at, max_attempts, created_at, updated_at, payload) "
-        + "values ('by hand', 'q', 'queued', false, 0, 1, 1, 5, 1, 1, '{}')");
+        + "insert into job (job_id, queue, state, claimable, priority, run_at, recheck_at, max_attempts, created_at, updated_at) "
+        + "values ('by hand', 'q', 'queued', false, 0, 1, 1, 5, 1, 1)");
 
     assertThat(IntStream.range(0, 61).mapToObj(i -> finds(HELD))).containsOnly(true);
 

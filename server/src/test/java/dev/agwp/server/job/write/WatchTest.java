@@ -7,16 +7,19 @@ import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.job.HotStatements;
 import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.JobRow;
+import dev.agwp.server.job.store.StateMapper;
 import dev.agwp.server.job.store.Stretch;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.CiTier;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.ibatis.session.SqlSession;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,7 +49,7 @@ final class WatchTest {
 
   @Test
   void nothing_is_noted_while_nobody_watches() {
-    database.change(enqueue("old", "q", 0, "1"));
+    write(enqueue("old", "q", 0, "1"));
 
     assertThat(database.number("select count(*) from late_job")).isZero();
   }
@@ -60,12 +63,12 @@ final class WatchTest {
     for (int step = 0; step < 400; step++) {
       int priority = PRIORITIES.get(random.nextInt(PRIORITIES.size()));
       String runAt = RUN_ATS.get(random.nextInt(RUN_ATS.size()));
-      String anyJob = " where seq = " + (1 + random.nextInt(1 + step / 3));
+      String anyJob = " where seq = " + (1 + random.nextInt(1 + step / 3)) + " returning job_id";
       List<String> moves = List.of("priority = " + priority, "run_at = " + runAt, "queue = 'q'");
       switch (random.nextInt(10)) {
-        case 0, 1, 2 -> database.change(enqueue("j" + step, QUEUES.get(random.nextInt(2)), priority, runAt));
-        case 3 -> database.change("update job set state = 'queued', claimable = true, claimed_by = null, lease_expires_at = null" + anyJob);
-        case 4 -> database.change("update job set " + moves.get(random.nextInt(moves.size())) + anyJob);
+        case 0, 1, 2 -> write(enqueue("j" + step, QUEUES.get(random.nextInt(2)), priority, runAt));
+        case 3 -> write("update job set state = 'queued', claimable = true, claimed_by = null, lease_expires_at = null" + anyJob);
+        case 4 -> write("update job set " + moves.get(random.nextInt(moves.size())) + anyJob);
         case 5 -> found = look(watch, PRIORITIES.stream().filter(each -> each == 0 || random.nextInt(4) > 0).toList());
         default -> claimed += claimsAsFromTheHead(found, QUEUES.subList(0, 1 + random.nextInt(2)), 1 + random.nextInt(2));
       }
@@ -83,7 +86,7 @@ final class WatchTest {
       long wroteMs = now();
       await().until(() -> now() > wroteMs + 500);
       look(watch, List.of(0));
-      database.change(enqueue("later", "q", 0, NOW));
+      write(enqueue("later", "q", 0, NOW));
       Found found = look(watch, List.of(0));
       slow.commit();
 
@@ -107,10 +110,13 @@ final class WatchTest {
 
   @Test
   void a_job_is_noted_by_a_transaction_whose_snapshot_is_older_than_the_watch() throws SQLException {
-    try (Connection operator = database.connect()) {
-      operator.createStatement().execute("begin isolation level repeatable read; select count(*) from job");
+    try (SqlSession session = opened.openSession(); Statement statement = session.getConnection().createStatement()) {
+      session.getConnection().setAutoCommit(false);
+      statement.execute("set transaction isolation level repeatable read; select count(*) from job");
       Found found = look(new Watch(opened, now()), List.of(0));
-      operator.createStatement().execute(enqueue("old", "q", 0, "1") + "; commit");
+      statement.execute(enqueue("old", "q", 0, "1"));
+      session.getMapper(BookmarkMapper.class).addLateJobs(new Long[] {1L});
+      session.getConnection().commit();
 
       assertThat(claim(found, List.of("q"), 1)).containsExactly("old");
     }
@@ -120,7 +126,8 @@ final class WatchTest {
   void the_first_job_is_found_among_more_late_ones_than_a_claim_reads_notes_of() {
     Found found = look(new Watch(opened, now()), List.of(0));
     database.change("insert into late_job select 'q', 0, " + NOW + ", 2, 1 from generate_series(1, 6000)");
-    database.change(enqueue("later", "q", 0, "2") + ";" + enqueue("first", "q", 0, "1"));
+    write(enqueue("later", "q", 0, "2"));
+    write(enqueue("first", "q", 0, "1"));
 
     assertThat(claim(found, List.of("q"), 1)).containsExactly("first");
   }
@@ -128,7 +135,7 @@ final class WatchTest {
   @Test
   void the_one_priority_below_the_lowest_bookmark_is_not_left_out() {
     Found found = look(new Watch(opened, now()), List.of(Integer.MIN_VALUE + 1));
-    database.change(enqueue("last", "q", Integer.MIN_VALUE, NOW));
+    write(enqueue("last", "q", Integer.MIN_VALUE, NOW));
 
     assertThat(claim(found, List.of("q"), 1)).containsExactly("last");
   }
@@ -138,7 +145,8 @@ final class WatchTest {
     Watch watch = new Watch(opened, now());
     long lookedMs = now();
     Found found = watch.look(lookedMs, wanted(List.of(0))).orElseThrow();
-    database.change(enqueue("old", "q", 0, "1") + "; update late_job set noted_at = " + (lookedMs - Watch.SET_BACK_MS_MAX + 1));
+    write(enqueue("old", "q", 0, "1"));
+    database.change("update late_job set noted_at = " + (lookedMs - Watch.SET_BACK_MS_MAX + 1));
     await().until(() -> now() > lookedMs + Watch.SET_BACK_MS_MAX);
 
     assertThat(claim(found, List.of("q"), 1)).containsExactly("old");
@@ -146,7 +154,7 @@ final class WatchTest {
 
   @Test
   void a_bookmark_moves_on_among_jobs_of_one_time() {
-    List.of("a", "b", "c").forEach(jobId -> database.change(enqueue(jobId, "q", 0, "1")));
+    List.of("a", "b", "c").forEach(jobId -> write(enqueue(jobId, "q", 0, "1")));
     Watch watch = new Watch(opened, now());
     assertThat(claim(look(watch, List.of(0)), List.of("q"), 2)).containsExactly("a", "b");
 
@@ -157,7 +165,7 @@ final class WatchTest {
   @Test
   void a_bookmark_counts_no_more_once_jobs_are_not_noted() {
     Found found = look(new Watch(opened, now() - Watch.LASTS_MS - 1), List.of(0));
-    database.change(enqueue("old", "q", 0, "1"));
+    write(enqueue("old", "q", 0, "1"));
 
     assertThat(database.number("select count(*) from late_job")).isZero();
     assertThat(claim(found, List.of("q"), 1)).containsExactly("old");
@@ -167,14 +175,16 @@ final class WatchTest {
   void a_bookmark_counts_no_more_once_the_clock_was_set_back() {
     long ahead = now() + 3_600_000;
     Found found = new Watch(opened, ahead).look(ahead, wanted(List.of(0))).orElseThrow();
-    database.change(enqueue("now", "q", 0, NOW));
+    write(enqueue("now", "q", 0, NOW));
 
     assertThat(claim(found, List.of("q"), 1)).containsExactly("now");
   }
 
   @Test
   void what_is_due_is_looked_for_from_the_first_job_on_that_still_is() {
-    database.change(enqueue("a", "q", 0, "1") + ";" + enqueue("b", "q", 0, "2") + "; update job set claimable = false, recheck_at = run_at");
+    write(enqueue("a", "q", 0, "1"));
+    write(enqueue("b", "q", 0, "2"));
+    database.change("update job set claimable = false, recheck_at = run_at");
     Watch watch = new Watch(opened, now());
     assertThat(look(watch, List.of()).dueAtMin()).isEqualTo(1);
 
@@ -190,7 +200,7 @@ final class WatchTest {
   void notes_that_no_watch_asks_for_any_more_are_removed() {
     database.change("insert into late_job_watch values (" + NOW + " - 600000), (" + NOW + " + 60000)");
     database.change("insert into late_job select 'q', 0, " + NOW + " - 600000, 1, 1 from generate_series(1, 20001)");
-    database.change(enqueue("late", "q", 0, "1"));
+    write(enqueue("late", "q", 0, "1"));
 
     try (Bookmarks bookmarks = new Bookmarks(opened)) {
       bookmarks.start();
@@ -220,10 +230,20 @@ final class WatchTest {
     return QUEUES.stream().flatMap(queue -> priorities.stream().map(priority -> Stretch.whole(queue, priority, priority))).toList();
   }
 
-  /** As a server of any release may, or an operator. */
+  /** Runs a statement that returns the IDs of the jobs that it writes, and records the late ones as a server does. */
+  private void write(String sql) {
+    String[] jobIds = database.rows(sql).toArray(String[]::new);
+    long nowMs = now();
+    opened.inTransaction(tx -> {
+      StateMapper.of(tx).lock(jobIds).forEach(job -> LateJobs.addIfLate(tx, job, nowMs));
+      return null;
+    });
+  }
+
   private static String enqueue(String jobId, String queue, int priority, String runAt) {
-    return "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload) "
-        + "values ('%s', '%s', 'queued', true, %d, %s, 1000, 1, 1, '{}')".formatted(jobId, queue, priority, runAt);
+    return "with stored as (insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at) "
+        + "values ('%s', '%s', 'queued', true, %d, %s, 1000, 1, 1) returning seq, job_id) ".formatted(jobId, queue, priority, runAt)
+        + "insert into job_definition (seq, job_id, payload) select seq, job_id, '{}' from stored returning job_id";
   }
 
   private long now() {

@@ -79,7 +79,7 @@ final class SlowReadersTest {
     String half = "\"' || hex(zeroblob(" + BYTES / 4 + ")) || '\"";
     String texts = "[" + half + ", " + half + "]";
     database.change("update attestation set body = zeroblob(" + BYTES + ")");
-    database.change("update job set payload = '{\"a\": " + texts + "}'");
+    database.change("update job_definition set payload = '{\"a\": " + texts + "}'");
     database.change("update schedule set job = '{\"queue\": \"q\", \"payload\": {\"a\": " + texts + "}}'");
     database.change("update integration set paths = '" + texts + "'");
     return template.replace("ENDED", ended).replace("QUEUED", queued).replace("INTEGRATION", integration);
