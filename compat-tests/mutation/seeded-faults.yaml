@@ -38,7 +38,7 @@
 
 - fault: a retry begins again with the first number
   patches:
-    - file: dev/agwp/server/job/store/JobMapper.xml
+    - file: dev/agwp/server/job/store/StateMapper.xml
       from: |2-
                    run_at = now_ms,
                    max_attempts = case
@@ -102,17 +102,12 @@
         lease_expires_at &lt;= (select now_ms from clock) + 400
 
 - fault: a heartbeat is answered and keeps nothing
-  # SQLite would refuse the statement, and be told for that.
+  # Responses show the end of a renewed lease, which is one second long in these runs. SQLite has no least().
   on: postgresql
   patches:
     - file: dev/agwp/server/job/store/JobMapper.xml
-      from: |2-
-        end as payload,
-            priority, attempts, max_attempts, claimed_by, lease_expires_at,
-      to: |2-
-        end as payload,
-            priority, attempts, max_attempts, claimed_by,
-            least(now_ms + lease_ms, claimed_at + cast(options->>'timeout_seconds' as bigint) * 1000) as lease_expires_at,
+      from: claimed_by, lease_expires_at,
+      to: claimed_by, case when state = 'claimed' then least(updated_at + 1000, claimed_at + timeout_seconds * 1000) end as lease_expires_at,
     - file: dev/agwp/server/job/store/HolderMapper.xml
       from: lease_expires_at = case when
       to: lease_expires_at = case when true then lease_expires_at when
@@ -148,27 +143,25 @@
 
 - fault: what has succeeded can be cancelled
   patches:
-    - file: dev/agwp/server/job/store/JobMapper.xml
-      from: |2-
-               where job_id = #{jobId}
-                 and state in ('queued', 'claimed')
-      to: |2-
-               where job_id = #{jobId}
-                 and state in ('queued', 'claimed', 'succeeded')
+    - file: dev/agwp/server/job/write/JobWrites.java
+      from: job -> !job.isFinished()
+      to: job -> !job.isFinished() || job.is("succeeded")
+    - file: dev/agwp/server/job/store/StateMapper.xml
+      from: state not in ('succeeded', 'dead', 'cancelled')
+      to: state not in ('dead', 'cancelled')
 
 - fault: what has succeeded can be tried again
   patches:
-    - file: dev/agwp/server/job/store/JobMapper.xml
-      from: |2-
-                 and state in ('dead', 'cancelled')
-              <include refid="dialect.lock_row"/>
-      to: |2-
-                 and state in ('dead', 'cancelled', 'succeeded')
-              <include refid="dialect.lock_row"/>
+    - file: dev/agwp/server/job/RetryJob.java
+      from: Set.of("dead", "cancelled")
+      to: Set.of("dead", "cancelled", "succeeded")
+    - file: dev/agwp/server/job/store/StateMapper.xml
+      from: state in ('dead', 'cancelled')
+      to: state in ('dead', 'cancelled', 'succeeded')
 
 - fault: a job that was cancelled goes on to be claimed
   patches:
-    - file: dev/agwp/server/job/store/JobMapper.xml
+    - file: dev/agwp/server/job/store/StateMapper.xml
       from: |-
         set state = 'cancelled',
                    claimable = false,
@@ -228,6 +221,12 @@
     - file: dev/agwp/server/job/RerunJob.java
       from: original.finishedAt() == null
       to: 'false'
+
+- fault: a sequence continues after a failure
+  patches:
+    - file: dev/agwp/server/job/sequence/SequenceMapper.xml
+      from: set status = 'halted'
+      to: set status = 'finished'
 
 - fault: a claim takes a job without locking it
   on: postgresql
@@ -327,13 +326,13 @@
   patches:
     - file: dev/agwp/server/job/write/BatchWriter.java
       from: |-
-        return batch.results();
+        batchSize.record(calls.size());
       to: |-
         if (Math.random() < 0.1) {
           ApiException busy = new ApiException(dev.agwp.server.problem.ErrorCode.UNAVAILABLE, "the database is too busy; try again");
           return Collections.nCopies(calls.size(), new Rejected(busy));
         }
-        return batch.results();
+        batchSize.record(calls.size());
 
 - fault: of what is written together one call leaves no event
   patches:
@@ -445,7 +444,7 @@
   patches:
     - file: dev/agwp/server/audit/Sequencer.java
       from: |-
-        audit.dropSegments(eventIds) + audit.dropPending(eventIds) != eventIds.length
+        audit.dropSegments(eventIds) != eventIds.length
       to: |-
         eventIds.length == 0
 
@@ -498,10 +497,15 @@
   patches:
     - file: dev/agwp/server/job/claim/ClaimJob.java
       from: |-
-        claimed = database.inTransaction(deadline, tx -> claimer.claim(tx, List.of(wanted)));
+        return database.inTransaction(deadline, tx -> claimer.claim(tx, List.of(wanted))).get(0);
       to: |-
-        Claimer.Result[] before = {null};
-        claimed = database.inTransaction(deadline, tx -> before[0] != null && wanted.requestId() == null ? before[0] : (before[0] = claimer.claim(tx, List.of(wanted))));
+        List<List<JobRow>> tries = new java.util.ArrayList<>();
+        return database.inTransaction(deadline, tx -> {
+          if (tries.isEmpty() || wanted.requestId() != null) {
+            tries.add(0, claimer.claim(tx, List.of(wanted)).get(0));
+          }
+          return tries.get(0);
+        });
 
 - fault: a commit does not wait for the standby
   on: postgresql

@@ -51,7 +51,7 @@ final class KilledRelayTest {
       }
     }
 
-    assertThat(database.rows("select payload from job").stream().sorted().toList())
+    assertThat(database.rows("select payload from job_definition").stream().sorted().toList())
         .isEqualTo(IntStream.range(0, ROUNDS * ROWS_PER_ROUND).mapToObj(n -> "{\"n\":" + n + "}").sorted().toList());
   }
 
