@@ -42,6 +42,8 @@ public final class JobCalls {
   private final Recent<Claim> claims = new Recent<>(12);
   /** These get heartbeats for a while and nothing else, so that leases run out however fast all other claims end. */
   private final Recent<Claim> keptAlive = new Recent<>(4);
+  /** Jobs that a failure has left halting their sequences. */
+  private final Recent<String> halting = new Recent<>(4);
   private final LogCalls logs = new LogCalls();
   private final AtomicLong sequenceJobs = new AtomicLong();
 
@@ -57,7 +59,7 @@ public final class JobCalls {
   private record Asked(Call call, ObjectNode body) {}
 
   public void step(Session caller) {
-    int dice = caller.random.nextInt(133);
+    int dice = caller.random.nextInt(136);
     Claim claim = claims.any(caller.random);
     if (dice < 8 || claim == null && dice < 50) {
       enqueue(caller);
@@ -79,6 +81,8 @@ public final class JobCalls {
       caller.keep(ArtifactCalls.read(caller, claim.jobId()));
     } else if (dice < 131) {
       useSteps(caller, caller.random.nextBoolean() ? claim : Objects.requireNonNullElse(keptAlive.any(caller.random), claim), dice < 128);
+    } else if (dice < 134) {
+      skip(caller, Objects.requireNonNullElse(halting.any(caller.random), claim.jobId()));
     } else {
       rerun(caller, Objects.requireNonNullElse((caller.random.nextInt(5) == 0 ? olderJobs : jobs).any(caller.random), claim.jobId()));
     }
@@ -91,7 +95,7 @@ public final class JobCalls {
       body.put("timeout_seconds", LEASE_SECONDS * (1 + caller.random.nextInt(MAX_TIMEOUT_LEASES)));
     }
     if (caller.random.nextInt(4) == 0) {
-      body.put("sequence_key", "s" + sequenceJobs.getAndIncrement() / JOBS_PER_SEQUENCE).put("halt_on_failure", false);
+      body.put("sequence_key", "s" + sequenceJobs.getAndIncrement() / JOBS_PER_SEQUENCE).put("halt_on_failure", caller.random.nextInt(4) > 0);
     }
     if (caller.random.nextBoolean()) {
       enqueued(caller, caller.post("/v1/jobs", body, null, Action.ENQUEUE, null, null, null));
@@ -118,6 +122,10 @@ public final class JobCalls {
   /** The history has an accepted rerun twice: as a call on the original, and as the enqueue of the copy. */
   private void rerun(Session caller, String jobId) {
     enqueued(caller, caller.keep(caller.post("/v1/jobs/" + jobId + "/rerun", Session.body(), jobId, Action.RERUN, null, null, null)));
+  }
+
+  private static void skip(Session caller, String jobId) {
+    caller.keep(caller.post("/v1/jobs/" + jobId + "/skip", Session.body(), jobId, Action.SKIP, null, null, null));
   }
 
   private void useLog(Session caller, Claim claim, boolean append) {
@@ -237,6 +245,10 @@ public final class JobCalls {
   /** Keeps the call, and the claim that came with a completion. */
   private void told(Session caller, Asked asked, Call call) {
     caller.keep(call);
+    // Only some, so that other sequences stay halted for long enough to show a successor that starts.
+    if (call.isOk() && "dead".equals(call.told("state")) && call.told().path("halt_on_failure").asBoolean() && caller.random.nextBoolean()) {
+      halting.add(call.subject());
+    }
     String requestId = asked.body().at("/claim_next/request_id").textValue();
     Call next = new Call(null, Action.CLAIM, call.by(), null, requestId, null, call.beganNanos(), call.endedNanos(), call.answer(), call.told());
     if (call.isOk() && call.told().path("next_job").isObject()) {

@@ -31,7 +31,7 @@ public final class AuditCheck {
       entry(Action.HEARTBEAT, "job_heartbeat"), entry(Action.COMPLETE, "job_completed"), entry(Action.FAIL, "job_failed"),
       entry(Action.RELEASE, "job_released"), entry(Action.CANCEL, "job_cancelled"), entry(Action.RETRY, "job_retried"),
       entry(Action.ACQUIRE, "lease_acquired"), entry(Action.RENEW, "lease_renewed"), entry(Action.GIVE_BACK, "lease_released"),
-      entry(Action.INTEGRATE, "integration_accepted"));
+      entry(Action.INTEGRATE, "integration_accepted"), entry(Action.SKIP, "job_skipped"));
   /** Asked again they are answered as before, and change nothing. */
   private static final Set<Action> REPEATABLE = Set.of(Action.CLAIM, Action.COMPLETE, Action.CANCEL, Action.ACQUIRE, Action.GIVE_BACK);
   private static final Pattern REPO = Pattern.compile("\\brepo=(\\S+)");

@@ -24,7 +24,7 @@ public record Call(String subject, Action action, String by, Long token, String 
   private static final Set<String> NOBODY_KNOWS = Set.of("unavailable", "internal");
 
   public enum Action {
-    ENQUEUE, CLAIM, HEARTBEAT, COMPLETE, FAIL, RELEASE, CANCEL, RETRY, GET, APPEND_LOG, READ_LOG, APPEND_ARTIFACT, READ_ARTIFACT, RERUN,
+    ENQUEUE, CLAIM, HEARTBEAT, COMPLETE, FAIL, RELEASE, CANCEL, RETRY, GET, APPEND_LOG, READ_LOG, APPEND_ARTIFACT, READ_ARTIFACT, RERUN, SKIP,
     /** Calls of a holder on a step. {@link Call#said} is a {@link StepRequest}, or the name to find. */
     SAVE_STEP, FIND_STEP,
     /** A further enqueue with the request ID of an earlier one. It has no subject, because it changes no job. */

@@ -98,10 +98,10 @@ public final class HistoryCheck {
     return new Linearization<>(rules, Stream.concat(calls.stream().filter(HistoryCheck::constrainsJob), unseen).toList()).fault();
   }
 
-  /** Appends and reruns never change the job, so they matter only through their responses. */
+  /** Appends, reruns and skips never change the job, so they matter only through their responses. */
   private static boolean constrainsJob(Call call) {
     return switch (call.action()) {
-      case READ_LOG, READ_ARTIFACT -> false;
+      case READ_LOG, READ_ARTIFACT, SKIP -> false;
       // SequenceCheck checks a retry that was rejected because of a later job.
       case RETRY -> !SequenceCheck.isSupersededRetry(call);
       case APPEND_LOG, RERUN -> call.wasAnswered();

@@ -188,6 +188,30 @@ final class HistoryCheckTest {
   }
 
   @Test
+  void a_job_must_not_be_claimed_while_an_earlier_job_halts_its_sequence() {
+    Call earlier = enqueue("earlier", 100);
+    Call later = enqueue(JOB, 200);
+    Call claim = claim(300, 1);
+    ObjectNode dead = job("dead", 1).put("job_id", "earlier").put("finished_at", time(400));
+    Call[] failed = {earlier, later, claim.of("earlier", Action.CLAIM, 1L, ((ObjectNode) claim.told()).put("job_id", "earlier")),
+        call(Action.FAIL, 400, 1, JobRules.TERMINAL, Answer.OK, dead).of("earlier", Action.FAIL, 1L, dead)};
+    assertThat(faults(failed)).isEmpty();
+
+    ((ObjectNode) earlier.told()).put("halt_on_failure", true);
+
+    assertThat(faults(failed)).containsExactly("job: started while earlier halted the sequence");
+    for (Action action : List.of(Action.SKIP, Action.RERUN, Action.RETRY)) {
+      assertThat(faults(andUnanswered(failed, action, 900))).isEmpty();
+      assertThat(faults(andUnanswered(failed, action, 1_100))).containsExactly("job: started while earlier halted the sequence");
+    }
+  }
+
+  private static Call[] andUnanswered(Call[] calls, Action action, long at) {
+    Call unanswered = call(action, at, 1, null, Answer.UNKNOWN, Session.body()).of("earlier", action, null, null);
+    return Stream.concat(Stream.of(calls), Stream.of(unanswered)).toArray(Call[]::new);
+  }
+
+  @Test
   void a_resent_enqueue_must_return_the_original_job() {
     Call original = resend(Answer.OK, job("queued", 0).put("request_id", "r"));
 
