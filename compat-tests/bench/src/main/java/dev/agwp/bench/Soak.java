@@ -102,7 +102,7 @@ final class Soak implements Callable<Integer> {
       while (System.nanoTime() < end) {
         String queue = Agwp.nextQueue();
         server.enqueue(queue, JOBS_AT_ONCE, Agwp.JOBS_PER_ENQUEUE, 1);
-        jobs += new HttpClaims(server, HttpClaims.BATCH).drain(queue, JOBS_AT_ONCE, CALLERS).jobs();
+        jobs += new HttpClaims(server, HttpClaims.BATCH, true).drain(queue, JOBS_AT_ONCE, CALLERS).jobs();
       }
       double seconds = (System.nanoTime() - start) / 1e9;
       List<Double> ms = calls.get();

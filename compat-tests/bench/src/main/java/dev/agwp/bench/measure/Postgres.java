@@ -51,6 +51,11 @@ public final class Postgres implements AutoCloseable {
         .reduce(ProcessorTime.usedByEndedChildrenOf(String.valueOf(postmaster.pid())), Duration::plus);
   }
 
+  /** The WAL that has been written since the start, for all databases. */
+  public long walBytes() throws SQLException {
+    return Long.parseLong(ask("select pg_current_wal_insert_lsn() - '0/0'"));
+  }
+
   private ProcessHandle postmaster() throws SQLException {
     return ProcessHandle.of(Long.parseLong(ask("select split_part(pg_read_file('postmaster.pid'), e'\\n', 1)"))).orElseThrow();
   }

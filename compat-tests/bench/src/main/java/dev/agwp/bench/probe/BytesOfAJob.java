@@ -22,7 +22,8 @@ import java.util.regex.Pattern;
 
 /** By how much a database grows with each job that has ended, including indexes, where what is dead is vacuumed in time. */
 public record BytesOfAJob(Supplier<Agwp> started) implements Probe.Figures {
-  private static final Pattern BYTES = Pattern.compile("(?m)^agwp_database_bytes\\{table=\"(job|attestation|audit_event|all)\"} (\\S+)$");
+  private static final Pattern BYTES =
+      Pattern.compile("(?m)^agwp_database_bytes\\{table=\"(job|job_definition|attestation|audit_event|all)\"} (\\S+)$");
   private static final int JOBS_A_ROUND = 1_000;
   private static final int ROUNDS_BEFORE = 3;
   private static final int ROUNDS = 15;

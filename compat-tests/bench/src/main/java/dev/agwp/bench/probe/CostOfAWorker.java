@@ -43,7 +43,7 @@ public record CostOfAWorker(Row row, JvmWorker worker, Postgres postgres) implem
     return result -> {
       Used ended = used(pid);
       ProcessorTime cpu = ended.processor().since(begun.processor());
-      figures.putAll(new Cost(result.perSecond(), Cost.micros(cpu.server(), jobs), Cost.micros(cpu.database(), jobs)).figures());
+      figures.putAll(Cost.cpuFigures(Cost.micros(cpu.server(), jobs), Cost.micros(cpu.database(), jobs)));
       figures.put("worker CPU, µs", Cost.micros(ended.worker().minus(begun.worker()), jobs));
       figures.put("jobs per request", jobs / (sum(REQUESTS, ended.metrics()) - sum(REQUESTS, begun.metrics())));
       figures.put("jobs per transaction", jobs / (sum(TRANSACTIONS, ended.metrics()) - sum(TRANSACTIONS, begun.metrics())));

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -58,10 +59,10 @@ public final class Agwp implements AutoCloseable {
     return statement.formatted("a".repeat(ATTESTATION_BYTES - statement.formatted("").length()));
   }
 
-  /** @param attestation in base64 */
+  /** @param attestation in base64; empty for none */
   static String completion(String worker, Claimed job, String attestation) {
-    return "{\"worker\":\"" + worker + "\",\"outcome\":\"passed\",\"fencing_token\":" + job.token() + ",\"attestation\":"
-        + "{\"media_type\":\"application/vnd.in-toto+json\",\"body\":\"" + attestation + "\"}}";
+    String field = ",\"attestation\":{\"media_type\":\"application/vnd.in-toto+json\",\"body\":\"" + attestation + "\"}";
+    return "{\"worker\":\"" + worker + "\",\"outcome\":\"passed\",\"fencing_token\":" + job.token() + (attestation.isEmpty() ? "" : field) + "}";
   }
 
   public static String enqueueing(String queue) {
@@ -134,12 +135,19 @@ public final class Agwp implements AutoCloseable {
   public String fill(int jobs) throws IOException, SQLException, InterruptedException {
     uri();
     try (Connection connection = DriverManager.getConnection(jdbcUrl)) {
-      Sql.run(connection, onPostgres() ? "empty-postgresql.sql" : "empty-sqlite.sql");
+      Sql.run(connection, "empty-" + (onPostgres() ? "postgresql" : "sqlite") + (hasDefinitions(connection) ? "" : "-1.x") + ".sql");
     }
     String queue = nextQueue();
     enqueue(queue, jobs, JOBS_PER_ENQUEUE, FILLING_PRODUCERS);
     awaitSealed();
     return queue;
+  }
+
+  /** Releases 1.x, which serve as baselines, have no table job_definition. */
+  private static boolean hasDefinitions(Connection connection) throws SQLException {
+    try (ResultSet tables = connection.getMetaData().getTables(null, null, "job_definition", null)) {
+      return tables.next();
+    }
   }
 
   /** Waits until the audit log has sealed all events, so that a measurement does not pay for earlier work. */

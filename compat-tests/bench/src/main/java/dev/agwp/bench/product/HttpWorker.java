@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Claims and completes the jobs of a queue over plain HTTP, with an attestation for each. */
+/** Claims and completes the jobs of a queue over plain HTTP. An empty attestation stands for none. */
 public record HttpWorker(LeanHttp http, String queue, String worker) {
   public List<Claimed> claim(int jobs) throws IOException {
     return Claimed.in(http.post("/v1/jobs/claim",
@@ -13,7 +13,11 @@ public record HttpWorker(LeanHttp http, String queue, String worker) {
   }
 
   public void complete(Claimed job) throws IOException {
-    http.post("/v1/jobs/" + job.id() + "/complete", Agwp.completion(worker, job, Agwp.ATTESTATION));
+    complete(job, Agwp.ATTESTATION);
+  }
+
+  void complete(Claimed job, String attestation) throws IOException {
+    http.post("/v1/jobs/" + job.id() + "/complete", Agwp.completion(worker, job, attestation));
   }
 
   /** Completes the jobs in one request. {@code attestation} returns a job's attestation in base64. */

@@ -1,3 +1,4 @@
--- Again where the server was adding up counts at that moment. On one line, since the end of one ends a statement here.
-do $$ begin loop begin truncate job, attestation cascade; exit; exception when deadlock_detected then null; end; end loop; end $$;
+-- Retries a deadlock with the server's background work. A semicolon at the end of a line would end the statement.
+do $$ begin loop begin truncate job, job_definition, job_count, job_count_change, attestation cascade; exit; exception
+  when deadlock_detected then null; end; end loop; end $$;
 checkpoint

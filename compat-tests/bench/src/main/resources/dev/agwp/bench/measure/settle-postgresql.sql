@@ -1,2 +1,2 @@
-vacuum analyze job;
+vacuum analyze job, job_definition;
 checkpoint
