@@ -41,8 +41,8 @@ final class ArchivedRecord {
     this.kind = kind;
     this.client = client;
     this.database = database;
-    for (String table : List.of("integration_path", "integration", "job", "job_definition", "job_count_change", "job_count", "lease_path", "lease",
-        "lease_repo")) {
+    for (String table : List.of("integration_path", "integration", "job", "job_definition", "job_attempt_error", "job_count_change", "job_count",
+        "lease_path", "lease", "lease_repo")) {
       change("delete from " + table);
     }
     id = switch (kind) {

@@ -52,7 +52,7 @@ public final class HeldReplica {
     Archive archive = Archive.in(folder);
     Object remover = kind.equals("JOB") ? EndedJobs.class.getConstructors()[0].newInstance(database, retention, archive, counter())
         : new OldRecords(database, retention, archive);
-    Method work = remover.getClass().getDeclaredMethod("work", boolean.class);
+    Method work = remover.getClass().getDeclaredMethod("runOnce", boolean.class);
     work.setAccessible(true);
     passed.clear();
     return after(new Thread(() -> {
