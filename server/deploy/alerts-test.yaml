@@ -18,6 +18,7 @@ tests:
       - {series: 'agwp_operation_seconds_count{operation="claimJob", outcome="unavailable"}', values: 0+1x60}
       - {series: 'agwp_queue_oldest_ready_age_seconds{queue="q", instance="a"}', values: 500x60}
       - {series: 'agwp_queue_depth{queue="q", state="dead"}', values: 50x60}
+      - {series: 'agwp_queue_halted_sequences{queue="q"}', values: 0x60}
       - {series: agwp_leases_expired_total, values: 7x60}
       - {series: 'agwp_lease_left_seconds_bucket{queue="q", le="5.0"}', values: 0+1x60}
       - {series: 'agwp_lease_left_seconds_count{queue="q"}', values: 0+100x60}
@@ -44,6 +45,7 @@ tests:
       - {series: 'agwp_queue_oldest_ready_age_seconds{queue="q", instance="a"}', values: 700x60}
       - {series: 'agwp_queue_oldest_ready_age_seconds{queue="q", instance="b"}', values: 700x60}
       - {series: 'agwp_queue_depth{queue="q", state="dead"}', values: 0+1x60}
+      - {series: 'agwp_queue_halted_sequences{queue="q"}', values: 1x60}
       - {series: agwp_leases_expired_total, values: 0+1x60}
       - {series: 'agwp_lease_left_seconds_bucket{queue="q", le="5.0"}', values: 0+10x60}
       - {series: 'agwp_lease_left_seconds_count{queue="q"}', values: 0+100x60}
@@ -60,6 +62,7 @@ tests:
           - {labels: '{alertname="AgwpCallsFail"}', value: 1}
           - {labels: '{alertname="AgwpJobsWait"}', value: 1}
           - {labels: '{alertname="AgwpJobsDie"}', value: 1}
+          - {labels: '{alertname="AgwpSequencesHalted"}', value: 1}
           - {labels: '{alertname="AgwpLeasesExpire"}', value: 1}
           - {labels: '{alertname="AgwpLeasesTooShort"}', value: 1}
           - {labels: '{alertname="AgwpOverloaded"}', value: 1}

@@ -57,6 +57,15 @@ groups:
           summary: '{{ $value | humanize }} jobs in queue {{ $labels.queue }} became dead in the last 15 minutes.'
           runbook: server/docs/troubleshooting.md#agwpjobsdie
 
+      - alert: AgwpSequencesHalted
+        expr: max by (queue) (agwp_queue_halted_sequences) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Dead or failed jobs halt {{ $value | humanize }} sequences in queue {{ $labels.queue }}.'
+          runbook: server/docs/troubleshooting.md#agwpsequenceshalted
+
       - alert: AgwpLeasesExpire
         expr: sum(increase(agwp_leases_expired_total[15m])) > 10
         labels:

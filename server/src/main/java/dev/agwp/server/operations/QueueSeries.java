@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The six series of each queue, in the Prometheus text format. Not by its library, which checks, sorts and escapes the labels of every series:
+ * The series of each queue, in the Prometheus text format. Not by its library, which checks, sorts and escapes the labels of every series:
  * with a thousand queues that was a third of a scrape.
  */
 final class QueueSeries {
@@ -14,8 +14,9 @@ final class QueueSeries {
   private static final String AGE = "agwp_queue_oldest_claimable_age_seconds";
   private static final String READY_AGE = "agwp_queue_oldest_ready_age_seconds";
   private static final String DEMAND = "agwp_queue_demand";
+  private static final String HALTED = "agwp_queue_halted_sequences";
   /** With a short name. */
-  private static final int CHARS_OF_A_QUEUE = 520;
+  private static final int CHARS_OF_A_QUEUE = 570;
 
   private QueueSeries() {}
 
@@ -47,6 +48,10 @@ final class QueueSeries {
     head(DEMAND, "Jobs of a queue that could be running now", text);
     for (QueueDemand queue : demands) {
       line(DEMAND + "{queue=\"" + escaped(queue.load().queue()), "\"} ", queue.demand(), text);
+    }
+    head(HALTED, "Sequences of a queue that a dead or failed job halts", text);
+    for (QueueLoad load : loads) {
+      line(HALTED + "{queue=\"" + escaped(load.queue()), "\"} ", load.haltedSequences(), text);
     }
   }
 
