@@ -78,9 +78,9 @@ final class CommandServerTest {
       throws IOException, InterruptedException {
     try (TestDatabase database = TestDatabase.sqlite()) {
       database.change("insert into queue (name, created_at) values ('q', 1)");
-      database.change("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < 30000) "
-          + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload) "
-          + "select 'j' || n, 'q', 'queued', true, 0, n, 5, n, n, '{}' from numbers");
+      database.insertJobs("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < 30000) "
+          + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at) "
+          + "select 'j' || n, 'q', 'queued', true, 0, n, 5, n, n from numbers");
       Process cancel = new AgwpCommand(folder).command("jobs", "cancel", "--queue", "q", "--yes", "--db", database.url()).start();
       assertThat(cancel.errorReader().lines().anyMatch(line -> line.startsWith("Ctrl-C stops"))).isTrue();
 

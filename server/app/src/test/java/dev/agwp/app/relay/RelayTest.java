@@ -39,8 +39,8 @@ final class RelayTest {
       Ran relay = relay(application, api);
 
       assertThat(relay.status()).as(relay.output()).isZero();
-      assertThat(database.rows("select options->'submission'->>'request_id' from job order by seq")).isEqualTo(ids);
-      assertThat(database.rows("select payload from job order by seq")).containsExactly("{}", "{}", payload, "{}");
+      assertThat(database.rows("select options->'submission'->>'request_id' from job_definition order by seq")).isEqualTo(ids);
+      assertThat(database.rows("select payload from job_definition order by seq")).containsExactly("{}", "{}", payload, "{}");
       assertThat(application.number("select count(*) from agwp_outbox")).isZero();
     }
   }
@@ -136,8 +136,8 @@ final class RelayTest {
 
       Ran relay = relay(application, api);
 
-      assertThat(database.rows("select payload from job order by seq")).containsExactly("{\"v\":\"😀\"}", "{}");
-      assertThat(database.number("select priority from job where payload = '{}'")).isEqualTo(7);
+      assertThat(database.rows("select payload from job_definition order by seq")).containsExactly("{\"v\":\"😀\"}", "{}");
+      assertThat(database.number("select priority from job join job_definition using (seq) where payload = '{}'")).isEqualTo(7);
       assertThat(application.rows("select error from agwp_outbox order by position")).zipSatisfy(
           List.of("unpaired surrogate", "nested deeper than 64", "nested deeper than 64", "exponent", "twice", "not valid JSON", "one JSON object",
               "JSON object", "queue twice", "unknown field kkk"),
@@ -156,7 +156,7 @@ final class RelayTest {
 
       relay(application, database.serve());
 
-      assertThat(database.rows("select payload from job")).containsExactly("{}");
+      assertThat(database.rows("select payload from job_definition")).containsExactly("{}");
       assertThat(application.rows("select error from agwp_outbox order by position")).zipSatisfy(List.of("not valid UTF-8", "request_id"),
           (error, expected) -> assertThat(error).contains(expected));
     }
@@ -231,7 +231,7 @@ final class RelayTest {
           () -> CompletableFuture.supplyAsync(() -> relay(application, api), task -> new Thread(task).start())).limit(3).toList();
 
       assertThat(relays.stream().map(CompletableFuture::join)).allSatisfy(relay -> assertThat(relay.status()).as(relay.output()).isZero());
-      assertThat(database.rows("select options->'submission'->>'request_id' from job order by seq")).isEqualTo(ids);
+      assertThat(database.rows("select options->'submission'->>'request_id' from job_definition order by seq")).isEqualTo(ids);
     }
   }
 

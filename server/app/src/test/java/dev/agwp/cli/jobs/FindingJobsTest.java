@@ -170,6 +170,7 @@ final class FindingJobsTest {
   private String withSuffix(String id, String suffix) {
     String changed = id.substring(0, id.length() - suffix.length()) + suffix;
     database.change("update job set job_id = '" + changed + "' where job_id = '" + id + "'");
+    database.change("update job_definition set job_id = '" + changed + "' where job_id = '" + id + "'");
     return changed;
   }
 

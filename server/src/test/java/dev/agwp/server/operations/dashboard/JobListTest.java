@@ -157,8 +157,8 @@ final class JobListTest {
     assertThat(browser.told()).contains("command");
 
     database.change("insert into queue (name, created_at) values ('old', 1)");
-    database.change("insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, finished_at, outcome, "
-        + "payload) values ('old', 'old', 'succeeded', false, 0, 1, 1, 1, 1, 1, 'failed', '{}')");
+    database.insertJobs("insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, finished_at, "
+        + "outcome) values ('old', 'old', 'succeeded', false, 0, 1, 1, 1, 1, 1, 'failed')");
 
     assertThat(browser.page("queues")).contains("No problems").containsPattern("old\\s+Active\\s+0 1 0");
   }

@@ -171,9 +171,9 @@ final class JobSearchTest {
 
   /** Inserts jobs with chosen IDs: an SQL expression of their number {@code n}. */
   private void insert(int jobs, String id) {
-    database.change("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + jobs + ") "
-        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload) "
-        + "select " + id + ", 'q', 'queued', true, 0, n, 1, n, n, '{}' from numbers");
+    database.insertJobs("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + jobs + ") "
+        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at) "
+        + "select " + id + ", 'q', 'queued', true, 0, n, 1, n, n from numbers");
   }
 
   private void open(String page) {

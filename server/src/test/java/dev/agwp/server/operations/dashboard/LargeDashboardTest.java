@@ -24,9 +24,9 @@ final class LargeDashboardTest {
                         case when n %% 100 = 0 then 'claimed' when n %% 100 < 10 then 'dead' when n %% 100 < 50 then 'queued'
                              else 'succeeded' end as state
                    from numbers)
-      insert into job (job_id, queue, state, claimable, priority, run_at, attempts, max_attempts, created_at, updated_at, payload, claimed_by,
+      insert into job (job_id, queue, state, claimable, priority, run_at, attempts, max_attempts, created_at, updated_at, claimed_by,
                        lease_expires_at, finished_at, outcome, error_reason, error_message, error_at)
-      select 'job-' || n, iif(n / 100 %% 2, 'imports', 'validate'), state, state = 'queued', 0, at, state <> 'queued', 1, at, at, '{}',
+      select 'job-' || n, iif(n / 100 %% 2, 'imports', 'validate'), state, state = 'queued', 0, at, state <> 'queued', 1, at, at,
              iif(state = 'claimed', 'local|runner-' || (n / 100 %% 20), null), iif(state = 'claimed', at + 86400000, null),
              iif(state in ('dead', 'succeeded'), at, null), iif(state = 'succeeded', 'passed', null), iif(state = 'dead', 'timeout', null),
              iif(state = 'dead', iif(n = 1, 'the needle', 'no answer in 60 s'), null), iif(state = 'dead', at, null)
@@ -40,7 +40,7 @@ final class LargeDashboardTest {
   static void serve() {
     browser = Browser.open();
     database = TestDatabase.sqlite();
-    database.change(ROWS);
+    database.insertJobs(ROWS);
     database.change("insert into queue (name, created_at) select distinct queue, 1 from job");
     api = database.serve();
   }

@@ -16,9 +16,9 @@ final class MillionJobsTest {
   private static final int JOBS = 1_000_000;
   /** Of every 1,000 jobs, 1 has failed, 9 are dead and 200 are queued. */
   private static final String ROWS = """
-      insert into job (job_id, queue, state, claimable, priority, run_at, attempts, max_attempts, created_at, updated_at, payload, finished_at,
+      insert into job (job_id, queue, state, claimable, priority, run_at, attempts, max_attempts, created_at, updated_at, finished_at,
                        outcome, error_reason, error_at)
-      select 'job-' || n, 'q' || n / 1000 %% 4, state, state = 'queued', 0, n, 0, 1, n, n, '{}', case when state <> 'queued' then n end,
+      select 'job-' || n, 'q' || n / 1000 %% 4, state, state = 'queued', 0, n, 0, 1, n, n, case when state <> 'queued' then n end,
              case when state = 'succeeded' then case when n %% 1000 = 0 then 'failed' else 'passed' end end,
              case when state = 'dead' then 'timeout' end, case when state = 'dead' then n end
         from generate_series(1, %d) as n,
@@ -30,8 +30,8 @@ final class MillionJobsTest {
   void all_pages_together_read_a_fraction_of_the_job_table() {
     try (Browser browser = Browser.open(); TestDatabase database = TestDatabase.postgresql()) {
       database.change("insert into queue (name, created_at) select 'q' || n, 1 from generate_series(0, 3) as n");
-      database.change(ROWS);
-      database.change("vacuum analyze job");
+      database.insertJobs(ROWS);
+      database.change("vacuum analyze job, job_definition");
       long before = rowsRead(database);
       Api api = database.serve();
 

@@ -160,8 +160,8 @@ final class ProblemsTest {
   void overview_does_not_say_no_problems_before_it_has_searched_every_queue() {
     for (int i = 0; i < 21; i++) {
       database.change("insert into queue (name, created_at) values ('old" + i + "', 1)");
-      database.change("insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, finished_at, "
-          + "outcome, payload) values ('old%d', 'old%1$d', 'succeeded', false, 0, 1, 1, 1, 1, 1, 'failed', '{}')".formatted(i));
+      database.insertJobs("insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, finished_at, "
+          + "outcome) values ('old%d', 'old%1$d', 'succeeded', false, 0, 1, 1, 1, 1, 1, 'failed')".formatted(i));
     }
 
     open("queues");
