@@ -16,12 +16,11 @@ import org.slf4j.LoggerFactory;
  * How a database is set up, where that keeps a server from what it promises.
  *
  * @param passesStandby whether there is a synchronous standby that commits do not wait for
- * @param countsArePublished whether logical replication has a table of ours that it cannot delete from
- * @param notGranted the tables and sequences to which this role lacks a right; null for none
+ * @param notGranted the tables to which this role lacks a right; null for none
  * @param withRowSecurity those of which it may not see all rows; null for none
  */
-public record SetUp(boolean readOnly, String encoding, boolean commitsWait, boolean passesStandby, boolean vacuums, boolean countsArePublished,
-    String notGranted, String withRowSecurity) {
+public record SetUp(boolean readOnly, String encoding, boolean commitsWait, boolean passesStandby, boolean vacuums, String notGranted,
+    String withRowSecurity) {
   private static final Logger LOG = LoggerFactory.getLogger(SetUp.class);
   private static final Path MOUNTS = Path.of("/proc/self/mounts");
 
@@ -87,9 +86,6 @@ public record SetUp(boolean readOnly, String encoding, boolean commitsWait, bool
     }
     if (!vacuums) {
       warnings.add("autovacuum or track_counts is off, so tables grow and claims get slower with each job. Switch both on.");
-    }
-    if (countsArePublished) {
-      warnings.add("a publication prevents job counters from being compacted. Run: alter table job_ended_change replica identity full");
     }
     if (notGranted != null) {
       warnings.add("this role lacks rights to " + notGranted + ", so calls fail on a server that uses it. "

@@ -165,9 +165,6 @@
            current_setting('synchronous_commit') &lt;&gt; 'off' as commits_wait,
            current_setting('synchronous_commit') = 'local' and current_setting('synchronous_standby_names') &lt;&gt; '' as passes_standby,
            current_setting('autovacuum') = 'on' and current_setting('track_counts') = 'on' as vacuums,
-           exists (select from pg_publication_tables, pg_class
-                    where schemaname = current_schema() and tablename = 'job_ended_change'
-                      and oid = to_regclass('job_ended_change') and relreplident = 'd') as counts_are_published,
            (select string_agg(relname, ', ' order by relname)
               from ours
              where not case when relname = 'schema_history' then has_table_privilege(oid, 'select')

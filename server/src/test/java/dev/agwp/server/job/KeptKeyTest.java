@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
-import dev.agwp.server.testing.OldSchema;
+import dev.agwp.server.testing.OldSchemas;
 import dev.agwp.server.testing.TestDatabase;
 
 final class KeptKeyTest {
@@ -75,7 +75,7 @@ final class KeptKeyTest {
 
   @EveryDatabase
   void upgrade_keeps_keys_unless_the_queue_opted_out(TestDatabase migrated) {
-    try (TestDatabase database = OldSchema.at("0049", migrated)) {
+    try (TestDatabase database = OldSchemas.migrate(migrated.empty(), OldSchemas.RELEASE_1_10)) {
       database.change("insert into queue (name, created_at) values ('opted-out', 1), ('plain', 1), ('timeout', 1)");
       database.change("insert into queue_option values ('opted-out', null, false), ('timeout', 600, false)");
 

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
-import dev.agwp.server.testing.OldSchema;
+import dev.agwp.server.testing.OldSchemas;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.EventKind;
@@ -20,7 +20,7 @@ final class MergedTablesTest {
 
   @EveryDatabase
   void settings_marked_rows_and_unsealed_events_survive_the_upgrade(TestDatabase like) {
-    try (TestDatabase database = OldSchema.at(OldSchema.RELEASE_1_10, like)) {
+    try (TestDatabase database = OldSchemas.migrate(like.empty(), "0052")) {
       List<byte[]> events = IntStream.range(0, 4).mapToObj(i -> Event.of(EventKind.QUEUE_UPDATED, i).preimage()).toList();
       for (int i = 0; i < events.size(); i++) {
         writeUnsealed(database, events.get(i), i == 1);

@@ -10,7 +10,7 @@ import dev.agwp.server.job.store.SearchMapper;
 import dev.agwp.server.queue.fair.FairMapper;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
-import dev.agwp.server.testing.OldSchema;
+import dev.agwp.server.testing.OldSchemas;
 import dev.agwp.server.testing.TestDatabase;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +25,7 @@ final class OptionalIndexesTest {
 
   @EveryDatabase
   void an_upgraded_database_keeps_its_optional_indexes(TestDatabase like) throws IOException, SQLException {
-    try (TestDatabase database = OldSchema.at("0049", like)) {
+    try (TestDatabase database = OldSchemas.migrate(like.empty(), OldSchemas.RELEASE_1_10)) {
       createIndexesOfRelease110(database);
       database.change("insert into queue (name, created_at, limited) values ('q', 1, true)");
       database.change("insert into queue_fairness values ('q', null, 1, null, null)");

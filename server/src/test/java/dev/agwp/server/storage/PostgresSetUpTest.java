@@ -129,17 +129,15 @@ final class PostgresSetUpTest {
   }
 
   @Test
-  void a_published_database_of_an_earlier_release_opens_and_warns_until_it_has_a_replica_identity() {
+  void a_published_database_of_an_earlier_release_opens_and_compacts_its_counts() {
     try (TestDatabase database = asOfTheLastRelease()) {
       database.change(PUBLISH);
       Api api = database.serve();
       api.aQueuedJob();
 
       assertThat(api.get("/v1/queues/q").ok().at("/depth/queued").asInt()).isOne();
-      assertThat(warnings(database.url())).anyMatch(warning -> warning.endsWith(SET_REPLICA_IDENTITY));
-
-      database.change(SET_REPLICA_IDENTITY);
-      await().atMost(SOON).until(() -> database.number("select count(*) from job_ended_change") == 0);
+      assertThat(warnings(database.url())).isEmpty();
+      await().atMost(SOON).until(() -> database.number("select count(*) from job_count_change") == 0);
     }
   }
 
@@ -210,12 +208,11 @@ final class PostgresSetUpTest {
   void what_a_server_cannot_make_up_for_is_told_with_what_to_do() {
     try (TestDatabase database = TestDatabase.emptyPostgresql("encoding 'LATIN1' locale 'C'"); TestDatabase usual = TestDatabase.postgresql()) {
       AgwpDatabase.open(database.url()).close();
-      database.change("alter table job_ended_change replica identity default; " + PUBLISH);
       List.of("track_counts = off", "default_transaction_read_only = on").forEach(each -> set(database, each));
 
       assertThat(warnings(usual.url())).isEmpty();
-      assertThat(warnings(database.url() + "&options=-c%20synchronous_commit=off")).hasSize(5).asString()
-          .contains("read-only", "LATIN1", "synchronous_commit", "track_counts", "replica identity full");
+      assertThat(warnings(database.url() + "&options=-c%20synchronous_commit=off")).hasSize(4).asString()
+          .contains("read-only", "LATIN1", "synchronous_commit", "track_counts");
     }
   }
 
