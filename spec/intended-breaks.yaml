@@ -88,6 +88,13 @@
       - 'fields of getQueue: [keep_key_after_cancel] besides what a plain call shows, and not []'
       - 'fields of listQueues: [queues.keep_key_after_cancel] besides what a plain call shows, and not []'
 
+- reason: Five attempts end after 15 seconds, so a short outage would halt every sequence.
+  changelog: >-
+    Jobs in the `sequence_mode` `wait` get 14 attempts by default, which last at least an hour. Set `max_attempts` to 5 for the old default.
+  findings:
+    replay:
+      - '*.enqueue*.sequence*: body*.max_attempts was 5, is 14'
+
 - reason: A file was served with a digest that it did not have.
   changelog: >-
     The server rejects an artifact whose `digest` contradicts its content. Send the SHA-256 of the whole file.
