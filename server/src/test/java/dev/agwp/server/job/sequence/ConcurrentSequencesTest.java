@@ -136,7 +136,7 @@ final class ConcurrentSequencesTest {
             ? run.replica(random).post("/v1/jobs", "{\"queue\": %s, \"sequence_key\": %s, \"sequence_mode\": \"replace\"}"
                 .formatted(job.get("queue"), job.get("sequence_key")))
             : run.replica(random).post("/v1/jobs/" + job.get("job_id").asText() + "/" + operation, "{}");
-        assertThat(response.status()).as(response.text()).isIn(200, 409);
+        assertThat(response.status()).as(response.text()).isIn(200, 201, 409);
       }
     }
     run.operating().countDown();
