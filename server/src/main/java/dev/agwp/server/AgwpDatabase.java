@@ -46,6 +46,7 @@ import dev.agwp.server.queue.NewQueues;
 import dev.agwp.server.queue.QueueMapper;
 import dev.agwp.server.queue.fair.FairMapper;
 import dev.agwp.server.queue.fair.KeyIndex;
+import dev.agwp.server.queue.fair.ParkingMapper;
 import dev.agwp.server.retention.RetentionMapper;
 import dev.agwp.server.schedule.ScheduleMapper;
 import dev.agwp.server.storage.CannotOpenDatabase;
@@ -127,7 +128,7 @@ public final class AgwpDatabase {
             LeaseMapper.class, IntegrationMapper.class, RemovedMapper.class, RetentionMapper.class, DatabaseMapper.class, ScheduleMapper.class,
             JobChangeMapper.class, DependencyMapper.class, WebhookMapper.class, BookmarkMapper.class, KeptKeyMapper.class, HistoryMapper.class,
             ArtifactMapper.class, ReuseMapper.class, GateMapper.class, RequestMapper.class, SequenceMapper.class, DeadlineMapper.class,
-            StepMapper.class, FairMapper.class,
+            StepMapper.class, FairMapper.class, ParkingMapper.class,
             EnqueueMapper.class, StateMapper.class, AttemptErrorMapper.class, RemovalMapper.class, CountMapper.class),
         Map.of(NewQueues.class, () -> new NewQueues(knownQueues), AfterCommit.class, AfterCommit::new, AuditLog.class, AuditLog::new,
             SettledPortion.class, SettledPortion::new, JobCounts.class, JobCounts::new, LateJobs.class, LateJobs::new));

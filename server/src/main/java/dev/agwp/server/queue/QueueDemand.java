@@ -9,9 +9,12 @@ import dev.agwp.server.queue.fair.Candidate;
 import dev.agwp.server.queue.fair.FairMapper;
 import dev.agwp.server.queue.fair.FairMapper.KeyInUse;
 import dev.agwp.server.queue.fair.FairQueue;
+import dev.agwp.server.queue.fair.ParkedJobs;
 import dev.agwp.server.queue.fair.Turns;
 import dev.agwp.server.storage.Transaction;
 import jakarta.annotation.Nullable;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -24,7 +27,7 @@ import java.util.function.Function;
  */
 public record QueueDemand(QueueLoad load, int demand, @Nullable Long readyAgeMs) {
   private static final int MAX_READY_JOBS = 1_000;
-  /** A queue that is not fair has no index that skips the backlog of a full key. */
+  /** In a queue that is not fair, the backlog of a full key is in the claim order until a claim parks it. */
   private static final int MAX_SCANNED_JOBS = 10_000;
 
   /** A queue's limits, and its claimable jobs if it is not limited. */
@@ -64,17 +67,28 @@ public record QueueDemand(QueueLoad load, int demand, @Nullable Long readyAgeMs)
 
   private static Ready inClaimOrder(Transaction tx, QueueLoad load, Backlog backlog) {
     Map<String, Long> claims = FairMapper.of(tx).keysInUse(load.queue()).stream().collect(toMap(KeyInUse::concurrencyKey, KeyInUse::claims));
+    List<ParkedJobs> parked = ParkedJobs.of(tx, List.of(load.queue()));
+    List<KeyBacklog> keys = new ArrayList<>(QueueMapper.of(tx).firstJobsByKey(load.queue(), MAX_SCANNED_JOBS));
+    for (ParkedJobs jobs : parked) {
+      jobs.peek(MAX_READY_JOBS).forEach(job -> keys.add(new KeyBacklog(job.concurrencyKey(), 1, jobs.queue().nowMs() - job.runAt())));
+    }
+    Map<String, Long> counted = new HashMap<>(claims);
     long jobs = 0;
     Long ageMs = null;
-    boolean sawFullKey = false;
-    for (KeyBacklog key : QueueMapper.of(tx).firstJobsByKey(load.queue(), MAX_SCANNED_JOBS)) {
-      long room = key.concurrencyKey() == null ? Long.MAX_VALUE : backlog.keyLimit() - claims.getOrDefault(key.concurrencyKey(), 0L);
-      if (room > 0) {
-        jobs += Math.min(room, key.jobs());
-        ageMs = Math.max(requireNonNullElse(ageMs, 0L), key.ageMs());
+    boolean sawFullKey = !parked.isEmpty();
+    for (KeyBacklog key : keys) {
+      String name = key.concurrencyKey();
+      if (name == null) {
+        jobs += key.jobs();
+      } else if (claims.getOrDefault(name, 0L) < backlog.keyLimit()) {
+        long ready = Math.min(key.jobs(), backlog.keyLimit() - counted.getOrDefault(name, 0L));
+        counted.merge(name, ready, Long::sum);
+        jobs += ready;
       } else {
         sawFullKey = true;
+        continue;
       }
+      ageMs = Math.max(requireNonNullElse(ageMs, 0L), key.ageMs());
     }
     return new Ready(jobs, sawFullKey ? ageMs : load.ageMs());
   }

@@ -224,6 +224,14 @@
                  else (select min(run_at) from job where <include refid="waits_in_tier"/> and job.priority &lt;= tier.priority) end
           from tier
          where priority is not null
+         union all
+        select queue, 'queued',
+               (select run_at
+                  from job
+                 where job.queue = alive.queue and <include refid="dev.agwp.server.queue.fair.ParkingMapper.is_parked"/>
+                 order by run_at
+                 limit 1)
+          from alive
       ) as told
      group by queue
   </select>
@@ -234,7 +242,8 @@
       from queue
      where name <include refid="dialect.is_among_names"/>
        and not paused
-       and (select 1 from job where queue = name and claimable order by priority desc, run_at limit 1) is not null
+       and ((select 1 from job where queue = name and claimable order by priority desc, run_at limit 1) is not null
+            or <include refid="dev.agwp.server.queue.fair.ParkingMapper.has_parked_keys"/>)
   </select>
 
   <!-- Not "queued", or job_by_state would fit. A limited queue is counted by key instead. -->

@@ -7,6 +7,7 @@ import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.job.claim.ClaimWaiters;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.JobRow;
+import dev.agwp.server.job.write.WriteResult;
 import dev.agwp.server.queue.QueueMapper;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.PoolSize;
@@ -308,7 +309,7 @@ final class LongPollTest {
 
   private static CompletionStage<List<JobRow>> claimOrWait(ClaimWaiters waiters, int waitSeconds, Supplier<List<JobRow>> claim) {
     return waiters.claimOrWait(TestRequests.context(), Claiming.of(null, List.of("q"), null, null, null, null, TestRequests.memory()), waitSeconds,
-        (deadline, wanted) -> Collections.nCopies(wanted.size(), claim));
+        (deadline, wanted) -> wanted.stream().<WriteResult>map(each -> new WriteResult.Applied(claim.get())).toList());
   }
 
   private static void send(Socket socket, String claim) throws IOException {

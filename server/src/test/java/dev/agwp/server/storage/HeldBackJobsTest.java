@@ -8,7 +8,6 @@ import dev.agwp.server.job.HotStatements;
 import dev.agwp.server.job.claim.JobClaimer;
 import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.Claiming;
-import dev.agwp.server.job.store.DueJobMapper;
 import dev.agwp.server.job.store.Holder;
 import dev.agwp.server.job.store.JobMapper;
 import dev.agwp.server.job.store.JobRow;
@@ -113,23 +112,12 @@ final class HeldBackJobsTest {
     assertThat(claimTogether(database, 3, worker -> List.of("q", "own" + worker))).containsExactly(1L, 2L, 3L);
   }
 
-  @Test
-  void on_sqlite_large_jobs_whose_time_comes_together_are_written_8_mib_at_a_time() {
-    try (TestDatabase database = TestDatabase.sqlite(); Database opened = AgwpDatabase.open(database.url())) {
-      fill(database, "0", "null");
-      database.change("update job set claimable = false, recheck_at = 1, payload = json_object('a', hex(zeroblob(128 * 1024 - 4))) where seq <= 40");
-
-      assertThat(IntStream.range(0, 3).map(each -> opened.inTransaction(tx -> DueJobMapper.of(tx).settleDue(0, 1_000)).size()))
-          .containsExactly(32, 8, 0);
-    }
-  }
-
   /** Of the limited queue {@code q}; the two are expressions, of the number {@code n} of the job. */
   private static void fill(TestDatabase database, String priority, String key) {
     database.change("insert into queue (name, created_at, limited) values ('q', 1, true)");
-    database.change("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + JOBS + ") "
-        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload, concurrency_key) "
-        + "select 'j' || n, 'q', 'queued', true, " + priority + ", n, 5, n, n, '{}', " + key + " from numbers");
+    database.insertJobs("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + JOBS + ") "
+        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, concurrency_key) "
+        + "select 'j' || n, 'q', 'queued', true, " + priority + ", n, 5, n, n, " + key + " from numbers");
   }
 
   /** In rows of PostgreSQL, or steps of SQLite, of a claim of one job from {@code q}. */

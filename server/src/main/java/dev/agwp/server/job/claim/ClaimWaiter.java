@@ -2,14 +2,13 @@ package dev.agwp.server.job.claim;
 
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.JobRow;
+import dev.agwp.server.job.write.WriteResult;
+import dev.agwp.server.job.write.WriteResult.Rejected;
 import dev.agwp.server.request.Deadline;
 import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.waiting.Waiter;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
-import java.util.function.Supplier;
 
 /** One claim that waits. Its tries never overlap, so it cannot take jobs twice. */
 final class ClaimWaiter extends Waiter<List<JobRow>> {
@@ -31,79 +30,63 @@ final class ClaimWaiter extends Waiter<List<JobRow>> {
     return wanted;
   }
 
-  /** True when this claim is answered and no longer waits, so that the next one may try. */
+  /** Attempts the claim, and returns whether it has stopped waiting. */
   boolean tryNow() {
-    return begin() ? tryAlone() : answer().isDone();
+    return !tryNow(List.of(this)).isEmpty();
   }
 
   /**
-   * Lets the first of them try, and in the same transaction those behind it that want the same: they are given jobs in their order.
+   * Attempts the first claim, in one transaction with the following claims for the same queues and number of jobs. Earlier claims get jobs first.
    *
-   * @return those that are answered and no longer wait
+   * @return the claims that have stopped waiting
    */
-  static List<ClaimWaiter> tryNow(List<ClaimWaiter> longestFirst) {
-    ClaimWaiter first = longestFirst.get(0);
-    List<ClaimWaiter> together = new ArrayList<>();
-    for (ClaimWaiter each : longestFirst) {
-      if (!each.wantsTheSameAs(first) || each.callerIsGone() || !each.begin()) {
+  static List<ClaimWaiter> tryNow(List<ClaimWaiter> oldestFirst) {
+    ClaimWaiter first = oldestFirst.get(0);
+    List<ClaimWaiter> batch = new ArrayList<>();
+    for (ClaimWaiter waiter : oldestFirst) {
+      if (!waiter.wantsTheSameAs(first) || (waiter != first && waiter.callerIsGone()) || !waiter.begin()) {
         break;
       }
-      together.add(each);
+      batch.add(waiter);
     }
-    if (together.isEmpty()) {
-      return first.tryNow() ? List.of(first) : List.of();
+    for (List<ClaimWaiter> next = batch; !next.isEmpty();) {
+      next = attempt(next);
     }
-    Iterator<Supplier<List<JobRow>>> tries = first.tryWith(together).iterator();
-    List<ClaimWaiter> answered = new ArrayList<>();
-    for (ClaimWaiter each : together) {
-      if (each.endTry(tries.next())) {
-        answered.add(each);
+    return (batch.isEmpty() ? List.of(first) : batch).stream().filter(waiter -> waiter.answer().isDone()).toList();
+  }
+
+  /** Makes one attempt, and returns the claims that got no job and were signalled meanwhile. */
+  private static List<ClaimWaiter> attempt(List<ClaimWaiter> batch) {
+    ClaimWaiter first = batch.get(0);
+    if (first.callerIsGone()) {
+      // Nobody would read the response, so a claimed job would be stuck until its lease expires.
+      first.answer().complete(List.of());
+      return batch.subList(1, batch.size());
+    }
+    List<WriteResult> results;
+    try {
+      results = first.claims.attempt(first.deadline, batch.stream().map(ClaimWaiter::wanted).toList());
+    } catch (RuntimeException | Error failed) {
+      batch.forEach(waiter -> waiter.answer().completeExceptionally(failed));
+      return List.of();
+    }
+    List<ClaimWaiter> signalled = new ArrayList<>();
+    for (int i = 0; i < batch.size(); i++) {
+      ClaimWaiter waiter = batch.get(i);
+      WriteResult result = results.get(i);
+      if (result instanceof Rejected rejected) {
+        waiter.answer().completeExceptionally(rejected.error());
+      } else if (!result.jobs().isEmpty()) {
+        waiter.answer().complete(result.jobs());
+      } else if (waiter.again()) {
+        signalled.add(waiter);
       }
     }
-    return answered;
+    return signalled;
   }
 
   private boolean wantsTheSameAs(ClaimWaiter other) {
     return wanted.queues().equals(other.wanted.queues()) && wanted.maxJobs() == other.wanted.maxJobs();
-  }
-
-  private List<Supplier<List<JobRow>>> tryWith(List<ClaimWaiter> together) {
-    try {
-      return claims.tryTogether(deadline, together.stream().map(each -> each.wanted).toList());
-    } catch (RuntimeException | Error failed) {
-      return Collections.nCopies(together.size(), () -> {
-        throw failed;
-      });
-    }
-  }
-
-  private boolean endTry(Supplier<List<JobRow>> tried) {
-    return isAnsweredBy(tried) || (again() ? tryAlone() : answer().isDone());
-  }
-
-  private boolean tryAlone() {
-    do {
-      if (callerIsGone()) {
-        // Nobody would read the answer: a job taken now would be held by nobody until its lease runs out.
-        return answer().complete(List.of());
-      }
-      if (isAnsweredBy(tryWith(List.of(this)).get(0))) {
-        return true;
-      }
-    } while (again());
-    return answer().isDone();
-  }
-
-  private boolean isAnsweredBy(Supplier<List<JobRow>> tried) {
-    try {
-      List<JobRow> jobs = tried.get();
-      if (!jobs.isEmpty()) {
-        answer().complete(jobs);
-      }
-    } catch (RuntimeException | Error failed) {
-      answer().completeExceptionally(failed);
-    }
-    return answer().isDone();
   }
 
   /** The wait is over: answers with no jobs, unless a try is under way and finds some. */

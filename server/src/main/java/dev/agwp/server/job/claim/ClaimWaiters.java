@@ -6,6 +6,7 @@ import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.queue.QueueMapper;
 import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.ReplicaSignals.Channel;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.apache.ibatis.exceptions.PersistenceException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +44,6 @@ public final class ClaimWaiters implements AutoCloseable {
   private static final int TIMER_THREADS = 2;
 
   private final Database database;
-  private final PolledQueues polled;
   private final Consumer<String> replicas;
   /** Those that have an id, each in the order in which they came; first the request that was longest not looked for. Guarded by itself. */
   private final Map<String, Deque<ClaimWaiter>> ofRequest = new LinkedHashMap<>();
@@ -54,7 +53,6 @@ public final class ClaimWaiters implements AutoCloseable {
   /** @param replicas tells them on {@link #CHANNEL} */
   public ClaimWaiters(Database database, Consumer<String> replicas) {
     this.database = database;
-    this.polled = new PolledQueues(database);
     this.replicas = replicas;
   }
 
@@ -110,20 +108,14 @@ public final class ClaimWaiters implements AutoCloseable {
     }
   }
 
-  /**
-   * Claims without a wait, and ends that of a claim with the same request id. A worker that stops asks so for what its last claim was given, and
-   * behind many proxies the server does not see that it has hung up.
-   *
-   * @param limited whether one of its queues is: there the first may wait though there are jobs
-   */
-  List<JobRow> claimInsteadOfWaiting(Claiming wanted, boolean limited, Supplier<List<JobRow>> claim) {
-    withdraw(request(wanted));
-    List<JobRow> jobs = claim.get();
-    // Else a busy queue would pay a signal for each claim; and where there are jobs, the first has as a rule been given one.
-    if (jobs.isEmpty() || limited) {
-      replicas.accept(request(wanted));
-    }
-    return jobs;
+  /** Ends the wait of this server's claims with the same holder and request ID. */
+  void withdrawHere(Claiming claim) {
+    withdraw(request(claim));
+  }
+
+  /** Like {@link #withdrawHere}, on the other replicas. */
+  void withdrawOnReplicas(Claiming claim) {
+    replicas.accept(request(claim));
   }
 
   private void withdraw(String request) {
@@ -184,7 +176,7 @@ public final class ClaimWaiters implements AutoCloseable {
       return;
     }
     try {
-      wakeEachOnce(polled.worthTrying(waited));
+      wakeEachOnce(database.read(tx -> QueueMapper.of(tx).claimableAmong(waited.toArray(String[]::new))));
       if (database.hasReplicas()) {
         lookForRepeats();
       }

@@ -53,7 +53,7 @@ public final class JobClaimer implements Claimer {
   }
 
   /** Sorts the jobs of one request into the order of its first response. */
-  static List<JobRow> byPosition(List<JobRow> jobs) {
+  private static List<JobRow> byPosition(List<JobRow> jobs) {
     return jobs.stream().sorted(Comparator.comparing(JobRow::claimPosition)).toList();
   }
 

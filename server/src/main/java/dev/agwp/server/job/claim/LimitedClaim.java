@@ -11,6 +11,7 @@ import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.queue.LimitedQueues;
 import dev.agwp.server.queue.fair.Candidate;
 import dev.agwp.server.queue.fair.FairMapper;
+import dev.agwp.server.queue.fair.ParkedJobs;
 import dev.agwp.server.queue.fair.Turns;
 import dev.agwp.server.storage.Transaction;
 import java.util.ArrayList;
@@ -29,8 +30,9 @@ final class LimitedClaim {
   private final int maxJobs;
   /** The queues that are not fair, whose jobs the statement finds in claim order. */
   private final List<String> scanned;
-  /** The unclaimed candidates of the fair queues, by seq. */
+  /** The unclaimed candidates that the statement does not find itself, by seq: parked jobs, and those of the fair queues. */
   private final Map<Long, Turn> turns = new HashMap<>();
+  private final Map<String, ParkedJobs> parked = new HashMap<>();
   private final Set<Long> claimed = new HashSet<>();
 
   LimitedClaim(Transaction tx, JobWrites writes, LimitedQueues limited, List<String> queues, int maxJobs) {
@@ -44,10 +46,17 @@ final class LimitedClaim {
 
   /** Fills the requests in order, and returns false if the queues have no more jobs to claim. */
   boolean fill(List<PendingClaim> claims) {
-    List<Turns> fair = FairMapper.of(tx).find(queues.toArray(String[]::new)).stream()
-        .map(queue -> Turns.lockNext(tx, queue, claims.size() * maxJobs)).toList();
+    int count = claims.size() * maxJobs;
+    List<Turns> fair = FairMapper.of(tx).find(queues.toArray(String[]::new)).stream().map(queue -> Turns.lockNext(tx, queue, count)).toList();
     fair.forEach(this::addTurns);
+    List<String> keyed = scanned.stream().filter(queue -> limited.isAmong(List.of(queue))).toList();
+    if (!keyed.isEmpty()) {
+      ParkedJobs.of(tx, keyed).forEach(jobs -> addParked(jobs, count));
+    }
     boolean mayHaveMore = claim(claims);
+    if (!keyed.isEmpty()) {
+      ParkedJobs.parkBacklogs(tx, keyed, count);
+    }
     fair.forEach(queue -> queue.claimed(claimed));
     return mayHaveMore;
   }
@@ -60,9 +69,17 @@ final class LimitedClaim {
       for (int turn = 0; turn < jobs.size(); turn++) {
         Candidate job = jobs.get(turn);
         turns.put(job.seq(),
-            new Turn(new Position(first.priority(), first.runAt() + turn, job.seq()), fair.queue().name(), job.bytes(), job.isQueued()));
+            new Turn(new Position(first.priority(), first.runAt() + turn, job.seq()), fair.queue().name(), null, job.bytes(), job.isQueued()));
       }
     });
+  }
+
+  private void addParked(ParkedJobs jobs, int count) {
+    String queue = jobs.queue().name();
+    parked.put(queue, jobs);
+    for (Candidate job : jobs.lockNext(count)) {
+      turns.put(job.seq(), new Turn(new Position(job.priority(), job.runAt(), job.seq()), queue, job.concurrencyKey(), job.bytes(), true));
+    }
   }
 
   /**
@@ -81,6 +98,7 @@ final class LimitedClaim {
       int filled = waiting.get(0).size();
       bytesLeft = filled == 0 ? waiting.get(0).request().payloadBytesMax() : bytesLeft;
       List<JobRow> jobs = ClaimMapper.of(tx).claimLimited(queues, scanned, turns.isEmpty() ? null : List.copyOf(turns.values()),
+          parked.isEmpty() ? null : parked.values().stream().flatMap(queue -> queue.usage().stream()).toList(),
           PendingClaim.requests(waiting), maxJobs, waiting.size() * maxJobs - filled, filled, bytesLeft, after, lowerPriority)
           .stream().sorted(comparing(this::position, Position.ORDER)).toList();
       if (jobs.isEmpty()) {
@@ -113,6 +131,10 @@ final class LimitedClaim {
     for (JobRow job : jobs) {
       claimed.add(job.seq());
       turns.remove(job.seq());
+      ParkedJobs ofQueue = parked.get(job.queue());
+      if (ofQueue != null && job.concurrencyKey() != null) {
+        ofQueue.claimed(job.concurrencyKey());
+      }
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.agwp.server.job.store;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.agwp.server.queue.fair.ParkedJobs.KeyUsage;
 import dev.agwp.server.storage.Transaction;
 import jakarta.annotation.Nullable;
 import java.util.Comparator;
@@ -36,7 +37,8 @@ public interface ClaimMapper {
    * As {@link #claim}, from queues of which some are limited; {@link dev.agwp.server.queue.LimitedQueues#lock} comes before.
    *
    * @param scanned those of the queues that are not fair
-   * @param turns the candidates of the fair queues, or null if there are none
+   * @param turns the parked candidates and those of the fair queues, or null if there are none
+   * @param parkedKeys the least usage that the statement assumes for these keys, or null if there are none
    * @param filled how many jobs the first request has already; {@code jobsMax} excludes them
    * @param maxBytes the payload size beyond which each request gets only its first job
    * @param after null for all jobs; else only those of its priority that come after it in claim order. SQLite enters the index at the first
@@ -44,8 +46,9 @@ public interface ClaimMapper {
    * @param below those of lower priorities instead: the index is entered at one place, and has these behind the others
    */
   List<JobRow> claimLimited(@Param("queues") List<String> queues, @Param("scanned") List<String> scanned, @Param("turns") @Nullable List<Turn> turns,
-      @Param("rows") List<Claiming> requests, @Param("maxJobs") int maxJobs, @Param("jobsMax") int jobsMax, @Param("filled") int filled,
-      @Param("maxBytes") long maxBytes, @Param("after") @Nullable Position after, @Param("below") boolean below);
+      @Param("parkedKeys") @Nullable List<KeyUsage> parkedKeys, @Param("rows") List<Claiming> requests, @Param("maxJobs") int maxJobs,
+      @Param("jobsMax") int jobsMax, @Param("filled") int filled, @Param("maxBytes") long maxBytes, @Param("after") @Nullable Position after,
+      @Param("below") boolean below);
 
   /** A place in the claim order. */
   record Position(int priority, long runAt, long seq) {
@@ -57,14 +60,13 @@ public interface ClaimMapper {
     }
   }
 
-  /** A locked job of a fair queue, at the position that its turn has in the claim order. */
-  record Turn(@JsonUnwrapped Position position, String queue, long bytes, boolean queued) {}
-
-  /** A summary of what decides the result of a claim from the queue. */
-  record Fingerprint(String queue, String state) {}
-
-  /** Returns the fingerprints of the queues in which a claim may scan a backlog and find nothing. */
-  List<Fingerprint> fingerprints(@Param("names") String[] queues);
+  /**
+   * A job that is selected and locked before the claim statement.
+   *
+   * @param position in a fair queue, the position of the job's turn
+   * @param key null if the statement need not check the limit per key
+   */
+  record Turn(@JsonUnwrapped Position position, String queue, @Nullable String key, long bytes, boolean queued) {}
 
   /** As {@code Job.waiting_for} in the contract. */
   String waitingFor(@Param("jobId") String jobId);

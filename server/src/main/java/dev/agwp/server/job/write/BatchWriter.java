@@ -21,6 +21,7 @@ import dev.agwp.server.job.write.WriteResult.Applied;
 import dev.agwp.server.job.write.WriteResult.Rejected;
 import dev.agwp.server.job.write.WriteResult.RetryAlone;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.problem.ErrorCode;
 import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
@@ -92,6 +93,34 @@ public final class BatchWriter {
     List<JobCall> small = calls.stream().filter(call -> call.bytes() <= BYTES_MAX).map(JobCall.class::cast).toList();
     Iterator<WriteResult> results = lane().apply(deadline, small).iterator();
     return calls.stream().map(call -> call.bytes() <= BYTES_MAX ? requireNonNullElse(results.next(), RETRY_ALONE) : RETRY_ALONE).toList();
+  }
+
+  /** Like {@link #submit}, but decides every claim: one that its batch did not decide is written as a batch of one. */
+  public List<WriteResult> claim(Deadline deadline, List<Claiming> requests) {
+    Iterator<WriteResult> results = submit(deadline, requests).iterator();
+    List<WriteResult> decided = new ArrayList<>();
+    for (Claiming request : requests) {
+      WriteResult result = results.next();
+      decided.add(result instanceof RetryAlone ? retryClaim(deadline, request) : result);
+    }
+    return decided;
+  }
+
+  /** Returns a failure as a result, because the other requests may already hold jobs. */
+  private WriteResult retryClaim(Deadline deadline, Claiming request) {
+    try {
+      try {
+        return database.inTransaction(deadline, tx -> write(tx, List.of(request))).get(0);
+      } catch (UniqueViolation duplicate) {
+        // Another delivery of this request has just committed, so the next transaction finds its jobs.
+        return database.inTransaction(deadline, tx -> write(tx, List.of(request))).get(0);
+      }
+    } catch (ApiException rejected) {
+      return new Rejected(rejected);
+    } catch (PersistenceException | UniqueViolation failed) {
+      LOG.error("request {} failed", request.httpRequestId(), failed);
+      return new Rejected(new ApiException(ErrorCode.INTERNAL, "the server failed; its log has this request's X-Request-Id"));
+    }
   }
 
   private static int weight(JobCall call) {

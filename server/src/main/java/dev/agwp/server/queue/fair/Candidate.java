@@ -1,6 +1,7 @@
 package dev.agwp.server.queue.fair;
 
 import jakarta.annotation.Nullable;
+import java.util.Comparator;
 
 /**
  * A job that can be claimed.
@@ -9,6 +10,9 @@ import jakarta.annotation.Nullable;
  * @param leaseExpiresAt null for a queued job
  */
 public record Candidate(long seq, String concurrencyKey, int priority, long runAt, long bytes, @Nullable Long leaseExpiresAt) {
+  static final Comparator<Candidate> CLAIM_ORDER =
+      Comparator.comparingInt(Candidate::priority).reversed().thenComparingLong(Candidate::runAt).thenComparingLong(Candidate::seq);
+
   public boolean isQueued() {
     return leaseExpiresAt == null;
   }

@@ -16,7 +16,7 @@ public interface FairMapper {
   /** A key's claimed jobs and kept keys, and how many of those claims have expired. */
   record KeyInUse(String concurrencyKey, long claims, long expired) {}
 
-  /** A key with claimable jobs, the first of which has {@code nextSeq}. */
+  /** A key and its next job. {@code nextSeq} is 0 for a parked key that has no jobs left. */
   record WaitingKey(String concurrencyKey, long nextSeq, long recentClaims) {}
 
   /** A job whose lease has expired, and the claims in its key's rate window. */
@@ -55,12 +55,15 @@ public interface FairMapper {
   /** With {@code lock}, locks the jobs and skips those that another transaction has locked. */
   List<Expired> expiredClaims(@Param("queue") FairQueue queue, @Param("lock") boolean lock);
 
-  /** Returns the next keys in the database's order, from the first key if {@code after} is null. */
+  /** Returns the next keys that have claimable jobs or are parked and open, in the database's order. Null starts at the first key. */
   List<WaitingKey> keysAfter(@Param("queue") FairQueue queue, @Param("after") @Nullable String after, @Param("maxKeys") int maxKeys);
 
   /** Returns the first queued jobs of each key, in claim order. Locks like {@link #expiredClaims}. */
   List<Candidate> firstJobs(
       @Param("queue") FairQueue queue, @Param("names") String[] keys, @Param("jobsPerKey") int jobsPerKey, @Param("lock") boolean lock);
+
+  /** Returns the seqs of up to {@code maxJobs} claimable jobs of these keys. */
+  List<Long> claimableOfKeys(@Param("queue") FairQueue queue, @Param("names") String[] keys, @Param("jobsPerKey") int maxJobs);
 
   void moveCursor(@Param("queue") String queue, @Param("cursor") Cursor cursor);
 
@@ -72,7 +75,7 @@ public interface FairMapper {
 
   /**
    * Returns the milliseconds until the oldest claim that was in a key's rate window {@code agoMs} milliseconds ago leaves it. Returns null if there
-   * is no such claim or no claimable job.
+   * is no such claim or no waiting job.
    */
   @Nullable
   Long keyWindowOpensInMs(@Param("queue") String queue, @Param("agoMs") long agoMs);

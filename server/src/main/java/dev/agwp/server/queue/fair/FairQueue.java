@@ -13,7 +13,7 @@ import jakarta.annotation.Nullable;
  * @param keyRateLimit null if unlimited
  */
 public record FairQueue(String name, long nowMs, boolean paused, @Nullable String lastKey, long roundSeq, long newestSeq, @Nullable Long claimsLeft,
-    @Nullable Long rateLeft, long keyLimit, @Nullable Long keyRateLimit, long keyRatePeriodSeconds) {
+    @Nullable Long rateLeft, long keyLimit, @Nullable Long keyRateLimit, long keyRatePeriodSeconds, boolean hasParkedKeys) {
   private static final long MAX_CLOCK_SKEW_MS = 60_000;
 
   /** Returns the first millisecond of the keys' rate window. */

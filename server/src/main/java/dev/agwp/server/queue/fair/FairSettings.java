@@ -34,6 +34,7 @@ public final class FairSettings {
     if (stored.isEmpty() ? setsRateLimit : hasRateLimit && Boolean.FALSE.equals(request.getFair())) {
       throw new ApiException(FAILED_PRECONDITION, "rate_limit_per_key requires a fair queue; set fair to true, or rate_limit_per_key to 0");
     }
+    ParkingMapper.of(tx).openKeys(queue, 1, Long.MAX_VALUE);
     if (!hasRateLimit) {
       mapper.deleteClaims(queue);
     }

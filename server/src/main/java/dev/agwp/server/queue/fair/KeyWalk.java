@@ -4,8 +4,10 @@ import dev.agwp.server.queue.fair.FairMapper.Cursor;
 import dev.agwp.server.queue.fair.FairMapper.WaitingKey;
 import jakarta.annotation.Nullable;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
@@ -16,12 +18,15 @@ import java.util.function.ToLongFunction;
  * of new keys that sort after the cursor, such as order numbers, would keep the round from ever ending.
  */
 final class KeyWalk {
-  /** Bounds the cost of a claim if very many keys are at their limits. The next claim continues the walk. */
+  /** Bounds the cost of a claim if very many keys are full or new. The next claim continues the walk. */
   private static final int MAX_STEPS = 1_000;
 
   private final FairMapper mapper;
   private final FairQueue queue;
   private final ToLongFunction<WaitingKey> roomOf;
+  private final boolean forClaim;
+  private final Set<String> rateLimited = new LinkedHashSet<>();
+  private final Set<String> empty = new LinkedHashSet<>();
   private int steps;
   private boolean sawFullKey;
   @Nullable
@@ -37,9 +42,11 @@ final class KeyWalk {
   /** The keys that get one turn each in the current round, and the keys that then get turns repeatedly. */
   record Order(List<OpenKey> once, List<OpenKey> repeated) {}
 
-  KeyWalk(FairMapper mapper, FairQueue queue, ToLongFunction<WaitingKey> roomOf) {
+  /** A walk that is not for a claim cannot be continued, so it skips any number of keys without room. */
+  KeyWalk(FairMapper mapper, FairQueue queue, boolean forClaim, ToLongFunction<WaitingKey> roomOf) {
     this.mapper = mapper;
     this.queue = queue;
+    this.forClaim = forClaim;
     this.roomOf = roomOf;
   }
 
@@ -68,6 +75,31 @@ final class KeyWalk {
     return sawFullKey;
   }
 
+  /** Returns the skipped keys that are at their rate limit. */
+  String[] rateLimitedKeys() {
+    return rateLimited.toArray(String[]::new);
+  }
+
+  /** Returns the skipped keys that have no jobs left. */
+  String[] emptyKeys() {
+    return empty.toArray(String[]::new);
+  }
+
+  /** Records a skipped key, and returns whether the walk must stop. Keys that the claim will park or delete have a larger budget. */
+  private boolean skip(WaitingKey key, boolean hasRoom) {
+    if (!forClaim && !hasRoom) {
+      return false;
+    }
+    if (key.nextSeq() == 0) {
+      empty.add(key.concurrencyKey());
+    } else if (queue.keyRateLeft(key.concurrencyKey(), key.recentClaims()) <= 0) {
+      rateLimited.add(key.concurrencyKey());
+    } else {
+      steps++;
+    }
+    return steps == MAX_STEPS || empty.size() + rateLimited.size() == ParkingMapper.MAX_PARKED;
+  }
+
   private boolean isInRound(WaitingKey key) {
     return key.nextSeq() <= queue.roundSeq();
   }
@@ -85,7 +117,7 @@ final class KeyWalk {
       List<WaitingKey> page = mapper.keysAfter(queue, after, pageSize);
       for (WaitingKey key : page) {
         after = key.concurrencyKey();
-        boolean hasRoom = roomOf.applyAsLong(key) > 0;
+        boolean hasRoom = key.nextSeq() != 0 && roomOf.applyAsLong(key) > 0;
         sawFullKey |= !hasRoom;
         if (hasRoom) {
           found.add(key);
@@ -94,7 +126,7 @@ final class KeyWalk {
           if (--missing == 0) {
             return found;
           }
-        } else if (++steps == MAX_STEPS) {
+        } else if (skip(key, hasRoom)) {
           stoppedAt = new Cursor(after, roundSeq);
           return found;
         }

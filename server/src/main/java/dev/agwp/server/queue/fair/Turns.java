@@ -21,6 +21,7 @@ import java.util.Set;
 /** The next jobs of a fair queue: first its expired claims, and then one job of each key in turn. The cost does not depend on any key's backlog. */
 public final class Turns {
   private final FairMapper mapper;
+  private final ParkingMapper parking;
   private final FairQueue queue;
   private final boolean lock;
   private final Map<String, Long> claimsByKey = new HashMap<>();
@@ -38,9 +39,10 @@ public final class Turns {
 
   private Turns(Transaction tx, FairQueue queue, boolean lock) {
     this.mapper = FairMapper.of(tx);
+    this.parking = ParkingMapper.of(tx);
     this.queue = queue;
     this.lock = lock;
-    this.walk = new KeyWalk(mapper, queue, key -> Math.min(
+    this.walk = new KeyWalk(mapper, queue, lock, key -> Math.min(
         queue.keyClaimsLeft(key.concurrencyKey(), claimsByKey.getOrDefault(key.concurrencyKey(), 0L)),
         keyRateLeft(key.concurrencyKey(), key.recentClaims())));
   }
@@ -49,6 +51,7 @@ public final class Turns {
   public static Turns lockNext(Transaction tx, FairQueue queue, int count) {
     Turns turns = new Turns(tx, queue, true);
     if (!queue.paused()) {
+      turns.openDueKeys();
       turns.select(Math.min(count, requireNonNullElse(queue.rateLeft(), Long.MAX_VALUE)), requireNonNullElse(queue.claimsLeft(), Long.MAX_VALUE));
     }
     return turns;
@@ -70,9 +73,9 @@ public final class Turns {
     return turns.stream().map(Turn::job).toList();
   }
 
-  /** Returns whether the selection skipped a key that is at one of its limits. */
+  /** Returns whether the selection may have skipped a key that is at one of its limits. */
   public boolean skippedFullKey() {
-    return walk.sawFullKey();
+    return walk.sawFullKey() || queue.hasParkedKeys();
   }
 
   /** Records that the jobs with these numbers were claimed. */
@@ -93,6 +96,28 @@ public final class Turns {
       mapper.addClaims(queue.name(), served.stream().collect(groupingBy(turn -> turn.job().concurrencyKey(), counting())).entrySet().stream()
           .map(claims -> new KeyClaims(claims.getKey(), claims.getValue())).toList());
       mapper.deleteOldClaims(queue);
+    }
+    parkSkippedKeys();
+  }
+
+  private void openDueKeys() {
+    if (queue.hasParkedKeys() && queue.keyRateLimit() != null) {
+      parking.openKeys(queue.name(), 1, queue.nowMs());
+      // These were closed by a clock that was ahead.
+      parking.openKeys(queue.name(), queue.windowEndMs(), Long.MAX_VALUE);
+    }
+  }
+
+  /** Removes the keys that the walk skipped from the path of later walks. */
+  private void parkSkippedKeys() {
+    String[] empty = walk.emptyKeys();
+    if (empty.length > 0) {
+      parking.deleteEmptyKeys(queue.name(), empty);
+    }
+    String[] rateLimited = walk.rateLimitedKeys();
+    if (rateLimited.length >= ParkingMapper.MIN_SKIPPED) {
+      parking.closeKeys(queue, rateLimited);
+      parking.park(mapper.claimableOfKeys(queue, rateLimited, ParkingMapper.MAX_PARKED).toArray(Long[]::new));
     }
   }
 
@@ -141,14 +166,23 @@ public final class Turns {
       // Reading ahead keeps the number of statements logarithmic.
       int jobsPerKey = 2 * unread.stream().mapToInt(Slot::index).max().orElseThrow() + 1;
       String[] keys = unread.stream().map(slot -> slot.key().key()).distinct().toArray(String[]::new);
-      Map<String, List<Candidate>> read = mapper.firstJobs(queue, keys, jobsPerKey, lock).stream().collect(groupingBy(Candidate::concurrencyKey));
+      Map<String, List<Candidate>> read = firstJobs(keys, jobsPerKey);
       for (String key : keys) {
-        jobs.put(key, jobsOf(read, key));
+        jobs.put(key, jobsOf(read, key).stream().limit(jobsPerKey).toList());
         if (jobsOf(read, key).size() < jobsPerKey) {
           drained.add(key);
         }
       }
     }
+  }
+
+  /** Merges the first claimable and the first parked jobs of each key, so only the first {@code jobsPerKey} are certain to have no gap. */
+  private Map<String, List<Candidate>> firstJobs(String[] keys, int jobsPerKey) {
+    List<Candidate> jobs = new ArrayList<>(mapper.firstJobs(queue, keys, jobsPerKey, lock));
+    if (queue.hasParkedKeys()) {
+      jobs.addAll(parking.firstJobs(queue.name(), keys, jobsPerKey, lock));
+    }
+    return jobs.stream().sorted(Candidate.CLAIM_ORDER).collect(groupingBy(Candidate::concurrencyKey));
   }
 
   private static List<Slot> deal(KeyWalk.Order order, int wanted, Map<String, List<Candidate>> jobs, Set<String> drained) {

@@ -184,27 +184,16 @@
        where rate_left &gt; 0
          and (claims_left &gt; 0 or (select count(case when claimable then 1 end) from job where job.queue = name and state = 'claimed') &gt; 0)
     ),
-    busy as materialized (
-      select queue as busy_queue, concurrency_key as busy_key, count(*) as claims, count(*) &gt;= min(of_key_max) as is_full
-        from (select job.queue, concurrency_key, coalesce(concurrency_limit_per_key, 1) as of_key_max
-                from queue cross join job
-               where name in <foreach collection="queues" item="queue" open="(" separator=", " close=")">#{queue}</foreach>
-                 and job.queue = name and state = 'claimed' and concurrency_key is not null
-               union all
-              select kept_key.queue, concurrency_key, coalesce(concurrency_limit_per_key, 1)
-                from queue cross join kept_key
-               where name in <foreach collection="queues" item="queue" open="(" separator=", " close=")">#{queue}</foreach>
-                 and kept_key.queue = name and expires_at &gt; (select now_ms from clock)) as keys_in_use
-       group by queue, concurrency_key
-    ),
+    busy as materialized (<include refid="busy"/>),
     first_ones as materialized (
       <if test="turns != null">
-        select seq as candidate_seq, queue, priority, run_at, bytes, cast(null as text) as concurrency_key, is_new
+        select seq as candidate_seq, queue, priority, run_at, bytes, concurrency_key, is_new
           from (select cast(value->>'seq' as bigint) as seq, value->>'queue' as queue, cast(value->>'priority' as integer) as priority,
-                       cast(value->>'run_at' as bigint) as run_at, cast(value->>'bytes' as integer) as bytes,
+                       cast(value->>'run_at' as bigint) as run_at, cast(value->>'bytes' as integer) as bytes, value->>'key' as concurrency_key,
                        case when cast(value->>'queued' as boolean) then 1 else 0 end as is_new
                   from <include refid="turns"/>) as turn
-         where true <include refid="is_after"/>
+         where (concurrency_key is null or (queue, concurrency_key) not in (select busy_queue, busy_key from busy where is_full))
+           <include refid="is_after"/>
         <if test="!scanned.isEmpty()">union all</if>
       </if>
       <foreach collection="scanned" item="queue" separator=" union all ">
@@ -233,12 +222,45 @@
     returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </select>
 
+  <!-- The keys of the parameter queues that claimed jobs and kept keys are using. -->
+  <sql id="busy_keys">
+      select queue as busy_queue, concurrency_key as busy_key, count(*) as claims, count(*) &gt;= min(of_key_max) as is_full
+        from (select job.queue, concurrency_key, coalesce(concurrency_limit_per_key, 1) as of_key_max
+                from queue cross join job
+               where name in <foreach collection="queues" item="queue" open="(" separator=", " close=")">#{queue}</foreach>
+                 and job.queue = name and state = 'claimed' and concurrency_key is not null
+               union all
+              select kept_key.queue, concurrency_key, coalesce(concurrency_limit_per_key, 1)
+                from queue cross join kept_key
+               where name in <foreach collection="queues" item="queue" open="(" separator=", " close=")">#{queue}</foreach>
+                 and kept_key.queue = name and expires_at &gt; (select now_ms from clock)) as keys_in_use
+       group by queue, concurrency_key
+  </sql>
+
+  <!--
+    On PostgreSQL, a claim can end after the parked candidates were selected. Its key must not gain room before the next selection, or a later job of
+    the key would overtake the parked ones.
+  -->
+  <sql id="busy" databaseId="postgresql">
+    <if test="parkedKeys != null">select busy_queue, busy_key, max(claims) as claims, bool_or(is_full) as is_full from (</if>
+    <include refid="busy_keys"/>
+    <if test="parkedKeys != null">
+       union all
+      select queue, key, claims, claims &gt;= key_limit
+        from json_to_recordset(cast(#{parkedKeys,typeHandler=dev.agwp.server.storage.JsonRows} as json))
+               as selected (queue text, key text, claims bigint, key_limit bigint)
+      ) as now_or_selected
+       group by busy_queue, busy_key
+    </if>
+  </sql>
+  <sql id="busy" databaseId="sqlite"><include refid="busy_keys"/></sql>
+
   <sql id="is_after">
     <if test="after != null and !below">and priority = #{after.priority} and (run_at, seq) &gt; (#{after.runAt}, #{after.seq})</if>
     <if test="after != null and below">and priority &lt; #{after.priority}</if>
   </sql>
 
-  <!-- The jobs that were selected and locked in fair queues. Their priority and run_at put them in the order of their turns. -->
+  <!-- The jobs that are already selected and locked: parked jobs, and those of fair queues, whose priority and run_at order their turns. -->
   <sql id="turns" databaseId="postgresql">
     unnest(array(select jsonb_array_elements(cast(#{turns,typeHandler=dev.agwp.server.storage.JsonRows} as jsonb)))) as selected(value)
   </sql>
@@ -309,28 +331,6 @@
       from job join queue on name = queue
      where <include refid="dev.agwp.server.job.store.JobMapper.has_id"/>
        and state = 'queued'
-  </select>
-
-  <!--
-    Changes when a claim of a limited queue might have another result: when a key is freed, a lease expires, a limit changes, a job is enqueued, or
-    the first or last claimable job is another one. There is no row if a claim is cheap anyway: in a fair queue, or one at its rate limit.
-  -->
-  <select id="fingerprints" resultType="dev.agwp.server.job.store.ClaimMapper$Fingerprint">
-    with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms)
-    select name as queue,
-           concat((select concat(count(*), ' ', sum(seq + attempts), ' ', count(case when claimable then 1 end))
-                     from job
-                    where queue = name and state = 'claimed'), ' ',
-                  (select count(*) from kept_key where queue = name and expires_at &gt; (select now_ms from clock)), ' ',
-                  concurrency_limit, ' ', concurrency_limit_per_key, ' ',
-                  (select seq from job where queue = name and state between 'queued' and 'queued' order by state desc, seq desc limit 1), ' ',
-                  (select seq from job where queue = name and claimable order by priority desc, run_at, seq limit 1), ' ',
-                  (select seq from job where queue = name and claimable order by priority, run_at desc, seq desc limit 1)) as state
-      from queue
-     where name <include refid="dialect.is_among_names"/>
-       and limited
-       and not fair
-       and coalesce(rate_limit &gt; <include refid="claimed_of_late"/>, true)
   </select>
 
   <!--

@@ -206,6 +206,8 @@ create index job_by_state on job (queue, state, seq);
 create index job_claim_order on job (queue, priority desc, run_at, seq) where claimable;
 create unique index job_claim_request on job (claimed_by, claim_request_id, claim_position) where claim_request_id is not null and state = 'claimed';
 create index job_due on job (recheck_at) where recheck_at is not null;
+create index job_parked on job (queue, concurrency_key, priority desc, run_at, seq) where recheck_at = 9000000000000000000;
+create index job_parked_by_age on job (queue, run_at) where recheck_at = 9000000000000000000;
 create unique index job_unique_key on job (queue, unique_key) where unique_key is not null and state in ('queued', 'claimed');
 
 create table job_artifact (
@@ -369,7 +371,7 @@ create table key_claims (
   jobs integer not null,
   primary key (queue, concurrency_key, claimed_at)
 ) strict, without rowid;
-create index key_claims_by_time on key_claims (queue, claimed_at);
+create index key_claims_by_time on key_claims ((queue || ''), claimed_at) where queue || '' is not null;
 
 create table late_job (
   queue text not null,
@@ -439,6 +441,14 @@ create table orphaned_child (
   parent_id text not null,
   primary key (child_id, parent_id)
 ) strict, without rowid;
+
+create table parked_key (
+  queue text not null,
+  concurrency_key text not null,
+  opens_at integer not null,
+  primary key (queue, concurrency_key)
+) strict, without rowid;
+create index parked_key_by_opening on parked_key ((queue || ''), opens_at, concurrency_key) where queue || '' is not null;
 
 create table queue (
   name text not null,

@@ -51,7 +51,8 @@
            case when concurrency_limit is not null
                 then concurrency_limit - (select count(*) from job where job.queue = name and state = 'claimed') end as claims_left,
            cast(rate_limit - <include refid="dev.agwp.server.job.store.ClaimMapper.claimed_of_late"/> as bigint) as rate_left,
-           coalesce(concurrency_limit_per_key, 1) as key_limit, key_rate_limit, key_rate_period_seconds
+           coalesce(concurrency_limit_per_key, 1) as key_limit, key_rate_limit, key_rate_period_seconds,
+           <include refid="dev.agwp.server.queue.fair.ParkingMapper.has_parked_keys"/> as has_parked_keys
       from queue left join fair_cursor on fair_cursor.queue = name
      where name <include refid="dialect.is_among_names"/>
        and fair
@@ -67,23 +68,24 @@
      group by used_key
   </select>
 
-  <!-- How many claims the key of the row "job" has in its rate window. Like the queue's own window, it ignores claims far in the future. -->
+  <!-- The claims in the rate window of the key in the property. Like the queue's own window, it ignores claims far in the future. -->
   <sql id="recent_claims">
-    (select cast(coalesce(sum(jobs), 0) as bigint)
-       from key_claims
-      where key_claims.queue = #{queue.name}
-        and key_claims.concurrency_key = job.concurrency_key
-        and key_claims.claimed_at between #{queue.windowStartMs} and #{queue.windowEndMs})
+    key_claims
+     where key_claims.queue = #{queue.name}
+       and key_claims.concurrency_key = ${key}
+       and key_claims.claimed_at between #{queue.windowStartMs} and #{queue.windowEndMs}
   </sql>
+  <sql id="count_recent_claims">(select cast(coalesce(sum(jobs), 0) as bigint) from <include refid="recent_claims"/>)</sql>
 
   <sql id="candidate_columns">
-    seq, <include refid="key"/> as concurrency_key, priority, run_at, <include refid="dev.agwp.server.job.store.JobMapper.payload_bytes"/> as bytes
+    seq, <include refid="dev.agwp.server.queue.fair.FairMapper.key"/> as concurrency_key, priority, run_at,
+    <include refid="dev.agwp.server.job.store.JobMapper.payload_bytes"/> as bytes
   </sql>
 
   <!-- The case keeps the database from reading the backlog in job_claim_order. -->
   <select id="expiredClaims" resultType="dev.agwp.server.queue.fair.FairMapper$Expired" affectData="true" flushCache="true">
     select <include refid="candidate_columns"/>, lease_expires_at,
-           <include refid="recent_claims"/> as recent_claims
+           <include refid="count_recent_claims"><property name="key" value="job.concurrency_key"/></include> as recent_claims
       from job
      where queue = #{queue.name}
        and state = 'claimed'
@@ -92,7 +94,10 @@
     <if test="lock"><include refid="dialect.skip_locked"/></if>
   </select>
 
-  <!-- Each step is one descent of the index, however many jobs a key has. -->
+  <!--
+    Each step is one descent of the index, however many jobs a key has. A claim first opens the parked keys whose time has come, so only a reader
+    finds any in the last branch.
+  -->
   <select id="keysAfter" resultType="dev.agwp.server.queue.fair.FairMapper$WaitingKey">
     with recursive walk (step, walked) as (
       select 1, (select <include refid="key"/>
@@ -109,17 +114,40 @@
                          limit 1)
         from walk
        where walked is not null and step &lt; #{maxKeys}
+    ),
+    page as materialized (
+      select walked from walk where walked is not null
+       union
+      select * from (select concurrency_key <include refid="parked_keys_after"/> and opens_at = 0
+                      order by concurrency_key
+                      limit #{maxKeys}) as open_keys
+       union
+      select * from (select concurrency_key <include refid="parked_keys_after"/> and opens_at between 1 and #{queue.nowMs}
+                      order by opens_at
+                      limit #{maxKeys}) as due_keys
+       order by 1
+       limit #{maxKeys}
     )
-    select concurrency_key,
+    select walked as concurrency_key,
            coalesce((select seq
+                     <include refid="dev.agwp.server.queue.fair.ParkingMapper.first_of_key">
+                       <property name="queue" value="#{queue.name}"/>
+                       <property name="key" value="walked"/>
+                     </include>
+                      limit 1),
+                    (select seq
                        from job
                       where <include refid="waits"/> and <include refid="key"/> = walked
                       order by priority desc, run_at, seq
                       limit 1), 0) as next_seq,
-           <include refid="recent_claims"/> as recent_claims
-      from (select step, walked, walked as concurrency_key from walk where walked is not null) as job
-     order by step
+           <include refid="count_recent_claims"><property name="key" value="walked"/></include> as recent_claims
+      from page
+     order by walked
   </select>
+
+  <sql id="parked_keys_after">
+    from parked_key where queue || '' = #{queue.name} <if test="after != null">and concurrency_key &gt; #{after}</if>
+  </sql>
 
   <sql id="first_of_key">
       from job
@@ -130,7 +158,7 @@
 
   <select id="firstJobs" resultType="dev.agwp.server.queue.fair.Candidate" affectData="true" flushCache="true" databaseId="postgresql">
     select of_key.*
-      from unnest(cast(#{names,typeHandler=dev.agwp.server.storage.Arrays} as text[])) as given (wanted),
+      from <include refid="dev.agwp.server.queue.fair.ParkingMapper.given_keys"/>,
            lateral (select <include refid="candidate_columns"/>, cast(null as bigint) as lease_expires_at
                     <include refid="first_of_key"/>
                     <if test="lock"><include refid="dialect.skip_locked"/></if>) as of_key
@@ -138,9 +166,22 @@
   </select>
   <select id="firstJobs" resultType="dev.agwp.server.queue.fair.Candidate" databaseId="sqlite">
     select <include refid="candidate_columns"/>, null as lease_expires_at
-      from (select value as wanted from json_each(#{names,typeHandler=dev.agwp.server.storage.JsonRows})) as given cross join job
+      from <include refid="dev.agwp.server.queue.fair.ParkingMapper.given_keys"/> cross join job
      where seq in (select seq <include refid="first_of_key"/>)
      order by priority desc, run_at, seq
+  </select>
+
+  <select id="claimableOfKeys" resultType="long" databaseId="postgresql">
+    select seq
+      from <include refid="dev.agwp.server.queue.fair.ParkingMapper.given_keys"/>,
+           lateral (select seq <include refid="first_of_key"/>) as of_key
+     limit #{jobsPerKey}
+  </select>
+  <select id="claimableOfKeys" resultType="long" databaseId="sqlite">
+    select seq
+      from <include refid="dev.agwp.server.queue.fair.ParkingMapper.given_keys"/> cross join job
+     where seq in (select seq <include refid="first_of_key"/>)
+     limit #{jobsPerKey}
   </select>
 
   <insert id="moveCursor">
@@ -160,10 +201,13 @@
   <!-- In batches, because a queue that was idle for a long window can have many. -->
   <delete id="deleteOldClaims">
     delete from key_claims
-     where queue = #{queue.name}
-       and claimed_at &lt; #{queue.windowStartMs}
+     where queue || '' = #{queue.name}
        and claimed_at &lt;= (select max(claimed_at)
-                              from (select claimed_at from key_claims where queue = #{queue.name} order by claimed_at limit 1000) as oldest)
+                              from (select claimed_at
+                                      from key_claims
+                                     where queue || '' = #{queue.name} and claimed_at &lt; #{queue.windowStartMs}
+                                     order by claimed_at
+                                     limit 1000) as oldest)
   </delete>
 
   <delete id="deleteClaims">
@@ -172,13 +216,14 @@
 
   <select id="keyWindowOpensInMs" resultType="long">
     with rate as materialized (
-      select <include refid="dialect.now_ms"/> - key_rate_period_seconds * 1000 as window_start
+      select <include refid="dialect.now_ms"/> - key_rate_period_seconds * 1000 as window_start, name
         from queue
        where name = #{queue} and key_rate_limit is not null
     )
-    select (select min(claimed_at) from key_claims where queue = #{queue} and claimed_at &gt; window_start - #{agoMs}) - window_start
+    select (select min(claimed_at) from key_claims where queue || '' = #{queue} and claimed_at &gt; window_start - #{agoMs}) - window_start
       from rate
      where (select 1 from job where queue = #{queue} and claimable order by priority desc, run_at limit 1) is not null
+        or <include refid="dev.agwp.server.queue.fair.ParkingMapper.has_parked_keys"/>
   </select>
 
 </mapper>

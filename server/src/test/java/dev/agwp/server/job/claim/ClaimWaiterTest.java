@@ -7,6 +7,11 @@ import static org.awaitility.Awaitility.await;
 import dev.agwp.server.AgwpDatabase;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.JobRow;
+import dev.agwp.server.job.write.WriteResult;
+import dev.agwp.server.job.write.WriteResult.Applied;
+import dev.agwp.server.job.write.WriteResult.Rejected;
+import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.problem.ErrorCode;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.TestRequests;
@@ -34,7 +39,7 @@ final class ClaimWaiterTest {
   private final Queue<Supplier<List<JobRow>>> found = new ConcurrentLinkedQueue<>();
   private final Claims claims = (deadline, wanted) -> {
     triedTogether.add(wanted.size());
-    return wanted.stream().map(each -> Objects.requireNonNullElse(found.poll(), () -> NONE)).toList();
+    return wanted.stream().<WriteResult>map(each -> new Applied(Objects.requireNonNullElse(found.poll(), () -> NONE).get())).toList();
   };
 
   @Test
@@ -57,6 +62,17 @@ final class ClaimWaiterTest {
     List<ClaimWaiter> both = Stream.generate(() -> new ClaimWaiter(TestRequests.context(), wanted(1, "q"), failing)).limit(2).toList();
 
     assertThat(ClaimWaiter.tryNow(both)).isEqualTo(both).allMatch(waiter -> waiter.answer().isCompletedExceptionally());
+  }
+
+  @Test
+  void a_rejected_claim_does_not_affect_the_others_of_its_attempt() {
+    Claims firstRejected = (deadline, wanted) -> List.of(new Rejected(new ApiException(ErrorCode.UNAVAILABLE, "locked")), new Applied(A_JOB));
+    List<ClaimWaiter> both = Stream.generate(() -> new ClaimWaiter(TestRequests.context(), wanted(1, "q"), firstRejected)).limit(2).toList();
+
+    assertThat(ClaimWaiter.tryNow(both)).isEqualTo(both);
+
+    assertThat(both.get(0).answer()).isCompletedExceptionally();
+    assertThat(both.get(1).answer()).isCompletedWithValue(A_JOB);
   }
 
   @Test
@@ -101,7 +117,7 @@ final class ClaimWaiterTest {
         ClaimWaiters waiters = new ClaimWaiters(database, request -> {})) {
       waiters.claimOrWait(TestRequests.context(), wanted(1, "q", "other"), 60, claims);
       Queue<List<JobRow>> ofLast = new ConcurrentLinkedQueue<>(List.of(NONE, A_JOB));
-      var last = waiters.claimOrWait(TestRequests.context(), wanted(1, "other"), 60, (deadline, wanted) -> List.of(ofLast::remove));
+      var last = waiters.claimOrWait(TestRequests.context(), wanted(1, "other"), 60, (deadline, wanted) -> List.of(new Applied(ofLast.remove())));
       found.add(() -> A_JOB);
 
       waiters.wake("q");
@@ -121,7 +137,7 @@ final class ClaimWaiterTest {
       AtomicInteger ofOne = new AtomicInteger();
       waiters.claimOrWait(TestRequests.context(), wanted(1, "one"), 60, (deadline, wanted) -> {
         ofOne.incrementAndGet();
-        return List.of(() -> NONE);
+        return List.of(new Applied(NONE));
       });
       waiters.claimOrWait(TestRequests.context(), wanted(1, many), 60, claims);
 

@@ -141,7 +141,7 @@ final class FairQueuesTest {
   }
 
   @EveryDatabase
-  void claims_continue_past_more_than_a_thousand_keys_at_their_rate(TestDatabase database) {
+  void a_claim_skips_more_than_a_thousand_keys_at_their_rate(TestDatabase database) {
     Api api = fair(database, "\"rate_limit_per_key\": 1", "\"rate_limit_per_key_period_seconds\": 3600");
     for (int from : List.of(1000, 1600)) {
       enqueue(api, IntStream.range(from, from + 600).mapToObj(key -> "k" + key).toList());
@@ -149,7 +149,7 @@ final class FairQueuesTest {
     database.change("insert into key_claims select queue, concurrency_key, created_at, 1 from job");
     enqueue(api, "z", 1);
 
-    assertThat(claim(api, 1)).isEmpty();
+    assertThat(api.get("/v1/queues/q").ok().get("demand").asInt()).isOne();
     assertThat(keys(claim(api, 1))).containsExactly("z");
   }
 

@@ -5,8 +5,6 @@ import static dev.agwp.server.job.claim.FairQueuesTest.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agwp.server.AgwpDatabase;
-import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
@@ -36,36 +34,8 @@ final class KeyedBatchesTest {
   void a_batch_that_is_filled_across_keys_stays_within_8_mib(TestDatabase database) {
     Api api = database.serve();
     enqueue(api, IntStream.range(0, 80).mapToObj(job -> "k" + job / 2).toList());
-    database.change("update job set payload = '{\"v\": \"" + "x".repeat(250_000) + "\"}'");
+    database.change("update job_definition set payload = '{\"v\": \"" + "x".repeat(250_000) + "\"}'");
 
     assertThat(keys(api.claim("w", "\"max_jobs\": 40"))).isEqualTo(IntStream.range(0, 33).mapToObj(key -> "k" + key).toList());
-  }
-
-  @EveryDatabase
-  void a_waiting_claim_is_repeated_only_after_a_change_that_can_let_it_succeed(TestDatabase database) {
-    Api api = database.serve();
-    enqueue(api, List.of("a", "a", "a"));
-    api.claim("w");
-    api.server().close();
-    List<String> changes = List.of(
-        "update job set state = 'dead', finished_at = 1 where state = 'claimed'",
-        "insert into kept_key values ('q', 'j', 1, 'a', 'local|w', 99999999999999)",
-        "update kept_key set expires_at = 1",
-        "update queue set concurrency_limit_per_key = 2",
-        "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload) "
-            + "values ('late', 'q', 'queued', false, 1, 1, 5, 1, 1, '{}')",
-        "update job set claimable = true where job_id = 'late'",
-        "update job set state = 'claimed', claimable = false where seq = 2",
-        "update job set claimable = true where seq = 2");
-
-    try (Database opened = AgwpDatabase.open(database.url())) {
-      PolledQueues polled = new PolledQueues(opened);
-      assertThat(polled.worthTrying(List.of("q"))).containsExactly("q");
-      for (String change : changes) {
-        assertThat(polled.worthTrying(List.of("q"))).isEmpty();
-        database.change(change);
-        assertThat(polled.worthTrying(List.of("q"))).as(change).containsExactly("q");
-      }
-    }
   }
 }
