@@ -9,6 +9,7 @@ import dev.agwp.server.job.store.JobHeader;
 import dev.agwp.server.job.store.SearchMapper;
 import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.retention.RetentionMapper.FreedChildren;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.RepeatedFailure;
 import dev.agwp.server.storage.Transaction;
@@ -22,7 +23,9 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.apache.ibatis.exceptions.PersistenceException;
@@ -48,9 +51,10 @@ public final class EndedJobs extends RepeatedWork {
   private final Counter removed;
   private final Turn turn;
   private final Overdue overdue;
-  /** What is still to be looked through, and the last job that was looked at in the first of them. */
-  private final Deque<Shelf> shelves = new ArrayDeque<>();
-  private long lastSeq;
+  /** All shelves of this run. */
+  private List<Shelf> allShelves = List.of();
+  /** The shelves that are still to be scanned, in order, each with the seq after which its scan continues. */
+  private final Map<Shelf, Long> shelves = new LinkedHashMap<>();
   private long newestSeq;
   private boolean waitsForTurn;
   /** Whether there may be space to be given back. */
@@ -63,6 +67,9 @@ public final class EndedJobs extends RepeatedWork {
       return jobs.rows().stream().map(EndedRow::seq).toArray(Long[]::new);
     }
   }
+
+  /** How many jobs one transaction has deleted, and the children that were kept for those jobs. */
+  private record Deletion(int jobs, List<FreedChildren> children) {}
 
   /** @param archive where the jobs are written before; null for nowhere */
   public EndedJobs(Database database, Retention retention, Archive archive, Counter removed) {
@@ -158,8 +165,8 @@ public final class EndedJobs extends RepeatedWork {
     if (waitsForTurn) {
       return false;
     }
-    shelves.addAll(kept);
-    lastSeq = 0;
+    allShelves = kept;
+    kept.forEach(shelf -> shelves.put(shelf, 0L));
     return true;
   }
 
@@ -170,8 +177,7 @@ public final class EndedJobs extends RepeatedWork {
       return;
     }
     Instant now = Instant.ofEpochMilli(database.read(tx -> AuditMapper.of(tx).now()));
-    List<Shelf> shelvesBefore = List.copyOf(shelves);
-    long lastSeqBefore = lastSeq;
+    Map<Shelf, Long> shelvesBefore = new LinkedHashMap<>(shelves);
     List<Old> written = new ArrayList<>();
     try (ArchiveFile file = archive.begin(now); ArchivedOutput output = new ArchivedOutput(database, archive, now)) {
       long bytes = 0;
@@ -191,8 +197,7 @@ public final class EndedJobs extends RepeatedWork {
     } catch (ApiException | PersistenceException databaseFailed) {
       // The file is gone, so they are to be found and written again.
       shelves.clear();
-      shelves.addAll(shelvesBefore);
-      lastSeq = lastSeqBefore;
+      shelves.putAll(shelvesBefore);
       throw databaseFailed;
     }
     // Only now: whatever fails, none is removed that is in no closed file.
@@ -201,14 +206,14 @@ public final class EndedJobs extends RepeatedWork {
 
   /** Looks at the next jobs of the first shelf, and goes on to the next one behind the last of them. */
   private List<Old> findSome() {
-    Shelf shelf = shelves.peek();
+    Shelf shelf = shelves.keySet().iterator().next();
+    long lastSeq = shelves.getOrDefault(shelf, 0L);
     List<EndedRow> next = database.read(tx -> RetentionMapper.of(tx).ended(shelf, lastSeq, JOBS_AT_ONCE));
     List<EndedRow> jobs = firstFile(next);
     if (jobs.size() == next.size() && (jobs.size() < JOBS_AT_ONCE || jobs.get(jobs.size() - 1).isYoung())) {
-      shelves.remove();
-      lastSeq = 0;
+      shelves.remove(shelf);
     } else {
-      lastSeq = jobs.get(jobs.size() - 1).seq();
+      shelves.put(shelf, jobs.get(jobs.size() - 1).seq());
     }
     return Portion.of(jobs.stream().filter(EndedRow::isOld).toList(), EndedRow::bytes).stream().map(old -> new Old(shelf, old)).toList();
   }
@@ -229,15 +234,24 @@ public final class EndedJobs extends RepeatedWork {
 
   private int remove(Old old) {
     turn.keep();
-    int gone = database.inTransaction(tx -> remove(tx, old));
-    removed.increment(gone);
-    return gone;
+    Deletion deletion = database.inTransaction(tx -> remove(tx, old));
+    removed.increment(deletion.jobs());
+    deletion.children().forEach(this::scanAgain);
+    return deletion.jobs();
   }
 
-  private static int remove(Transaction tx, Old old) {
+  /** The scan may have passed these children while their parents existed. Returning to them deletes a tree of any depth in one run. */
+  private void scanAgain(FreedChildren children) {
+    allShelves.stream().filter(shelf -> shelf.queue().equals(children.queue()) && shelf.state().equals(children.state()))
+        .forEach(shelf -> shelves.merge(shelf, children.firstSeq() - 1, Math::min));
+  }
+
+  private static Deletion remove(Transaction tx, Old old) {
     RetentionMapper mapper = RetentionMapper.of(tx);
     List<JobHeader> jobs = mapper.remove(old.shelf(), old.seqs());
     List<String> jobIds = jobs.stream().map(JobHeader::jobId).toList();
+    // A succeeded parent does not keep its children.
+    List<FreedChildren> children = jobs.isEmpty() || old.shelf().state().equals("succeeded") ? List.of() : mapper.childrenOf(JobHeader.seqs(jobs));
     if (!jobIds.isEmpty()) {
       JobWrites.deleted(tx, jobs);
       if (old.shelf().leavesAttestations()) {
@@ -251,6 +265,6 @@ public final class EndedJobs extends RepeatedWork {
           .with(Field.OUTCOME, old.shelf().state())
           .with(Field.DETAIL, "jobs=" + jobIds.size() + " kept_seconds=" + old.shelf().keptSeconds()));
     }
-    return jobIds.size();
+    return new Deletion(jobIds.size(), children);
   }
 }

@@ -41,6 +41,12 @@ public interface RetentionMapper {
   /** The jobs that were removed: not one that was retried meanwhile, or that an integration needs. */
   List<JobHeader> remove(@Param("shelf") Shelf shelf, @Param("ids") Long[] seqs);
 
+  /** The children of deleted jobs that are in one queue and state. */
+  record FreedChildren(String queue, String state, long firstSeq) {}
+
+  /** Returns the children of jobs that {@link #remove} has deleted. Call it before the jobs' other rows are deleted. */
+  List<FreedChildren> childrenOf(@Param("ids") Long[] parentSeqs);
+
   List<AttestationRow> attestations(@Param("jobIds") List<String> jobIds);
 
   int removeAttestations(@Param("names") String[] jobIds);

@@ -141,6 +141,16 @@
     returning <include refid="dev.agwp.server.job.store.JobMapper.header"/>
   </select>
 
+  <select id="childrenOf" resultType="dev.agwp.server.retention.RetentionMapper$FreedChildren">
+    with child as materialized (
+      select (select seq from job_definition where job_id = child_id) as child_seq from job_child where seq <include refid="dialect.is_among_ids"/>
+    )
+    select (select queue from job where seq = child_seq) as queue, (select state from job where seq = child_seq) as state, min(child_seq) as first_seq
+      from child
+     where child_seq is not null
+     group by 1, 2
+  </select>
+
   <!-- Read as bytes, as AttestationMapper does. -->
   <resultMap id="attestation" type="dev.agwp.server.retention.AttestationRow">
     <constructor>

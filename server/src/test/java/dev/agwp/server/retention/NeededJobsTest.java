@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -60,6 +61,23 @@ final class NeededJobsTest {
     api.call("complete", running, "w").ok();
     runRetentionUntilDeleted(database, api, last);
     assertThat(database.rows("select sequence_key from job_sequence")).isEmpty();
+  }
+
+  @EveryDatabase
+  void halting_job_is_kept_until_it_is_skipped(TestDatabase database) {
+    Api api = database.serve();
+    String halting = api.aClaimedJob("w", "\"sequence_key\": \"k\"");
+    api.post("/v1/jobs/" + halting + "/complete", "{\"worker\": \"w\", \"outcome\": \"failed\"}").ok();
+    String unneeded = api.aClaimedJob("w");
+    api.call("complete", unneeded, "w").ok();
+    String successor = api.aQueuedJob("\"sequence_key\": \"k\"");
+
+    runRetentionUntilDeleted(database, api, unneeded);
+
+    assertThat(api.job(halting).path("halts_sequence").asBoolean()).isTrue();
+    api.send(api.request("/v1/jobs/" + halting + "/skip").POST(BodyPublishers.noBody()).build()).ok();
+    runRetentionUntilDeleted(database, api, halting);
+    assertThat(api.claim("w", Api.SOON).findValuesAsText("job_id")).containsExactly(successor);
   }
 
   /** Ages all jobs and starts a server, whose first run deletes the jobs of one state in one transaction. */

@@ -106,9 +106,10 @@ final class PortionTest {
     int digits = payloadBytes - "{\"x\":\"\"}".length();
     String text = database.isPostgresql() ? "repeat('0', " + digits + ")" : "hex(zeroblob(" + digits / 2 + "))";
     database.change("insert into queue (name, created_at) values ('q', 1)");
-    database.change("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + jobs + ") "
-        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, finished_at, payload) "
-        + "select 'j' || n, 'q', 'succeeded', 1 = 0, 0, n, 5, n, n, n, '{\"x\":\"' || " + text + " || '\"}' from numbers");
+    database.insertJobs("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < " + jobs + ") "
+        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, finished_at) "
+        + "select 'j' || n, 'q', 'succeeded', 1 = 0, 0, n, 5, n, n, n from numbers");
+    database.change("update job_definition set payload = '{\"x\":\"' || " + text + " || '\"}'");
   }
 
   private static void attested(Api api, int jobs) {

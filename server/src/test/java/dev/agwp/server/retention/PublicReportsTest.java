@@ -76,6 +76,7 @@ final class PublicReportsTest {
     Api api = database.serve();
     enqueue(api, 5);
     database.change("update job set state = 'cancelled', claimable = 1 = 0, created_at = " + FAR_AHEAD + ", finished_at = " + FAR_AHEAD);
+    database.recount();
     String old = aCancelledJob(api);
     database.change("update job set created_at = 1, finished_at = 1 where job_id = '" + old + "'");
 
@@ -157,6 +158,7 @@ final class PublicReportsTest {
     Api api = database.serve();
     enqueue(api, 10);
     database.change("update job set state = 'cancelled', claimable = 1 = 0, created_at = 1, finished_at = 1");
+    database.recount();
     List<String> jobIds = database.rows("select job_id from job order by seq desc");
 
     database.serve(ALL_FOR_A_DAY);
@@ -237,6 +239,7 @@ final class PublicReportsTest {
     Api api = database.serve();
     enqueue(api, 120);
     database.change("update job set state = 'cancelled', claimable = 1 = 0, created_at = 1, finished_at = 1");
+    database.recount();
 
     for (long left = 12_000; left > 0;) {
       long before = left;

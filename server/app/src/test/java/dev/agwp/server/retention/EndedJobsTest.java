@@ -145,6 +145,7 @@ final class EndedJobsTest {
       api.post("/v1/jobs/batch", jobs).ok();
     }
     database.change("update job set state = 'succeeded', claimable = 1 = 0, created_at = 1, finished_at = 1");
+    database.recount();
     String waits = api.aQueuedJob();
 
     database.serve(SUCCEEDED_FOR_A_DAY);
@@ -166,9 +167,9 @@ final class EndedJobsTest {
   private static void removalIsStoppedBy(TestDatabase database, Consumer<Api> stop) {
     Api api = database.serve();
     api.aQueuedJob();
-    database.change("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < 20000) "
-        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, finished_at, payload) "
-        + "select 'j' || n, 'q', 'succeeded', 1 = 0, 0, n, 5, n, n, n, '{}' from numbers");
+    database.insertJobs("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < 20000) "
+        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, finished_at) "
+        + "select 'j' || n, 'q', 'succeeded', 1 = 0, 0, n, 5, n, n, n from numbers");
     api.server().close();
     database.change("update queue set retain_succeeded = 60");
     Api removes = database.serve();
@@ -236,6 +237,7 @@ final class EndedJobsTest {
         api.post("/v1/jobs/batch", jobs).ok();
       }
       database.change("update job set state = 'succeeded', claimable = 1 = 0, created_at = 1, finished_at = 1");
+      database.recount();
       long before = Files.size(file);
       assertThat(before).isGreaterThan(40_000_000);
 
@@ -251,9 +253,9 @@ final class EndedJobsTest {
   void an_archive_that_is_asked_for_has_each_job_once_however_many_there_are_and_no_file_for_none(TestDatabase database) throws IOException {
     String[] command = {"archive", "--db", database.url(), archive.toString()};
     database.change("insert into queue (name, created_at) values ('q', 1)");
-    database.change("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < 1200) "
-        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, finished_at, payload) "
-        + "select 'j' || n, 'q', 'cancelled', 1 = 0, 0, n, 5, n, n, 4102444800000, '{}' from numbers");
+    database.insertJobs("with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < 1200) "
+        + "insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, finished_at) "
+        + "select 'j' || n, 'q', 'cancelled', 1 = 0, 0, n, 5, n, n, 4102444800000 from numbers");
     assertThat(here(command).out()).startsWith("Wrote 0 jobs");
     assertThat(Archive.toRead(archive).files("jobs-v1-")).isEmpty();
     database.change("update job set finished_at = 1");

@@ -66,7 +66,7 @@ final class GatesTest {
 
     String passed = gate.enqueue("unit", "ci", payload).complete("ci", "passed", "");
     assertThat(listedState(gate)).isEqualTo("passed: passed");
-    database.change("delete from job where job_id = '" + passed + "'");
+    database.deleteJobs("job_id = '" + passed + "'");
     assertThat(listedState(gate)).isEqualTo("failed: failed");
   }
 

@@ -25,7 +25,7 @@ final class BrokenOffArchiveTest {
     List<String> jobIds = List.of(api.aQueuedJob(), api.aQueuedJob(), api.aQueuedJob());
     jobIds.forEach(jobId -> api.cancel(jobId).ok());
     database.change("update job set created_at = 1000, finished_at = 1000");
-    database.change("update job set options = '{\"after\": \"no list\"}' where seq = (select max(seq) from job)");
+    database.change("update job_definition set options = '{\"after\": \"no list\"}' where seq = (select max(seq) from job)");
 
     try (LogLines log = LogLines.of(Background.class)) {
       database.serve(new Retention(null, null, Duration.ofSeconds(1), null, null, null, null, archive));
