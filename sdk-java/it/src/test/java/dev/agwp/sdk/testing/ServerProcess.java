@@ -42,7 +42,7 @@ public final class ServerProcess implements AutoCloseable {
   public static List<String> program(Path jar) {
     requireBuilt(jar);
     // The server of a release is started a few times: to keep its classes takes longer than it saves.
-    return jar.equals(JAR) ? program().command() : Command.java("-jar", jar.toString());
+    return jar.equals(JAR) ? program().command() : Command.java("-jar", jar.toAbsolutePath().toString());
   }
 
   /** @param program of {@link #program(Path)}, or the like */
