@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.server.http.CallLimits;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
@@ -30,10 +31,12 @@ final class ConcurrentSequencesTest {
   private static final int OPERATORS = 2;
   private static final int JOBS_PER_PRODUCER = 300;
   private static final int KEYS = 10;
+  /** No call may time out on a busy machine, because the clients do not retry. */
+  private static final CallLimits LIMITS = CallLimits.ofTime(Duration.ofMinutes(1));
 
   @EveryDatabase
   void no_job_overtakes_another_or_passes_a_halt_and_none_is_stranded(TestDatabase database) throws Exception {
-    List<Api> replicas = database.isPostgresql() ? List.of(database.serve(), database.serve()) : List.of(database.serve());
+    List<Api> replicas = database.isPostgresql() ? List.of(database.serve(LIMITS), database.serve(LIMITS)) : List.of(database.serve(LIMITS));
     Run run = new Run(database, replicas, new CountDownLatch(CLIENTS), new CountDownLatch(OPERATORS));
     List<Callable<Void>> clients = new ArrayList<>();
     for (int i = 0; i < CLIENTS; i++) {
