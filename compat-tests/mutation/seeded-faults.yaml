@@ -495,17 +495,19 @@
   on: postgresql
   meanwhile: [DEADLOCKS]
   patches:
-    - file: dev/agwp/server/job/claim/ClaimJob.java
-      from: |-
-        return database.inTransaction(deadline, tx -> claimer.claim(tx, List.of(wanted))).get(0);
-      to: |-
-        List<List<JobRow>> tries = new java.util.ArrayList<>();
-        return database.inTransaction(deadline, tx -> {
-          if (tries.isEmpty() || wanted.requestId() != null) {
-            tries.add(0, claimer.claim(tx, List.of(wanted)).get(0));
-          }
-          return tries.get(0);
-        });
+    - file: dev/agwp/server/job/write/BatchWriter.java
+      from: |2-
+                return database.inTransaction(deadline, tx -> write(tx, List.of(request))).get(0);
+              } catch (UniqueViolation duplicate) {
+      to: |2-
+                List<WriteResult> tries = new ArrayList<>();
+                return database.inTransaction(deadline, tx -> {
+                  if (tries.isEmpty() || request.requestId() != null) {
+                    tries.add(0, write(tx, List.of(request)).get(0));
+                  }
+                  return tries.get(0);
+                });
+              } catch (UniqueViolation duplicate) {
 
 - fault: a commit does not wait for the standby
   on: postgresql
