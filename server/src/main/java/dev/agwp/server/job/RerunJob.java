@@ -45,7 +45,9 @@ public final class RerunJob {
   private JobRow rerun(Transaction tx, RequestContext context, String jobId) {
     Caller caller = context.caller();
     HiddenJobs.refuse(tx, caller, jobId);
-    JobRow original = JobMapper.of(tx).findAndLock(jobId);
+    // Two statements, because one that has waited for the lock would read the dependencies from before the wait.
+    StateMapper.of(tx).lock(new String[] {jobId});
+    JobRow original = JobMapper.of(tx).find(jobId);
     if (original == null) {
       throw LostClaim.unknown(tx, jobId);
     }

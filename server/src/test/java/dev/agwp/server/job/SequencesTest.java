@@ -9,9 +9,13 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.AuditRows;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -72,6 +76,25 @@ final class SequencesTest {
     awaitSettled(database);
     api.retry(third).ok();
     assertThat(claim(api)).containsExactly(third);
+  }
+
+  @Test
+  void a_locked_sequence_delays_no_other_key() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection other = database.connect(); Statement locks = other.createStatement()) {
+      Api api = database.serve();
+      String locked = api.aClaimedJob("w", KEY);
+      String free = api.aClaimedJob("w", "\"sequence_key\": \"other\"");
+      String afterLocked = api.aQueuedJob(KEY);
+      String afterFree = api.aQueuedJob("\"sequence_key\": \"other\"");
+      locks.execute("begin; select from job_sequence where sequence_key = 'k' for update");
+
+      complete(api, locked);
+      complete(api, free);
+
+      assertThat(claim(api)).containsExactly(afterFree);
+      locks.execute("rollback");
+      assertThat(claim(api)).containsExactly(afterLocked);
+    }
   }
 
   @EveryDatabase

@@ -30,21 +30,20 @@ public final class NextInSequence extends DatabaseWork {
 
   @Override
   protected void work(boolean last) {
-    List<Position> previous = List.of();
-    while (!isStopping()) {
-      List<Position> finished = database.read(tx -> SequenceMapper.of(tx).finishedMembers(BATCH_SIZE));
-      // The same members again wait for locked jobs.
-      if (finished.isEmpty() || finished.equals(previous)) {
-        return;
-      }
+    for (long afterSeq = 0; afterSeq >= 0 && !isStopping();) {
+      afterSeq = advanceBatch(afterSeq);
+    }
+  }
+
+  /** Returns the seq after which the next batch starts, or -1 after the last batch. */
+  private long advanceBatch(long afterSeq) {
+    List<Position> finished = database.read(tx -> SequenceMapper.of(tx).finishedMembers(afterSeq, BATCH_SIZE));
+    if (!finished.isEmpty()) {
       database.inTransaction(tx -> {
         writes.wakeups().queued(tx, Sequences.advance(tx, finished));
         return null;
       });
-      if (finished.size() < BATCH_SIZE) {
-        return;
-      }
-      previous = finished;
     }
+    return finished.size() < BATCH_SIZE ? -1 : finished.get(BATCH_SIZE - 1).seq();
   }
 }

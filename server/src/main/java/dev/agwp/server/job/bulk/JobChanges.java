@@ -3,6 +3,7 @@ package dev.agwp.server.job.bulk;
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.caller.NamePatterns;
 import dev.agwp.server.http.message.Timestamps;
+import dev.agwp.server.job.sequence.Sequences;
 import dev.agwp.server.job.store.Cancellation;
 import dev.agwp.server.job.store.JobHeader;
 import dev.agwp.server.job.store.JobRow;
@@ -155,6 +156,8 @@ public final class JobChanges extends RepeatedWork {
   private int retry(Transaction tx, Caller caller, List<JobRow> locked, List<JobHeader> retried) {
     // Not within a graph: a clean-up that is retried before the job that it comes after would run at once (ADR-0050).
     boolean mayEndEarly = locked.stream().noneMatch(JobRow::comesAfterOthers);
+    // All at once, because locking them job by job could deadlock with a batch of new jobs.
+    Sequences.lock(tx, locked.stream().filter(JobRow::inSequence).map(JobRow::header).toList());
     long untilNanos = System.nanoTime() + STEP_NANOS;
     int tried = 0;
     while (tried < locked.size() && (tried == 0 || !mayEndEarly || System.nanoTime() - untilNanos < 0)) {

@@ -12,6 +12,7 @@ import dev.agwp.server.job.sequence.SequenceMapper.SequenceKey;
 import dev.agwp.server.job.sequence.SequenceMapper.Start;
 import dev.agwp.server.job.sequence.SequenceMapper.Unfinished;
 import dev.agwp.server.job.store.Cancellation;
+import dev.agwp.server.job.store.JobHeader;
 import dev.agwp.server.job.store.JobRow;
 import dev.agwp.server.job.store.NewJob;
 import dev.agwp.server.job.store.SequenceOptions;
@@ -33,6 +34,7 @@ public final class SequenceAppender {
   /** Bounds the duration of one enqueueing. */
   private static final int MAX_SUPERSEDED = 100;
 
+  private final Transaction tx;
   private final SequenceMapper mapper;
   private final Map<SequenceKey, Sequence> sequences = new TreeMap<>();
   /** Only for the keys that a job supersedes. */
@@ -46,6 +48,7 @@ public final class SequenceAppender {
 
   /** Locks the sequences. This must precede the insertion of the jobs, so that their order in the job table is the order of their commits. */
   public SequenceAppender(Transaction tx, List<NewJob> jobs) {
+    this.tx = tx;
     mapper = SequenceMapper.of(tx);
     List<NewJob> inSequence = jobs.stream().filter(job -> job.sequence() != null).toList();
     if (!inSequence.isEmpty()) {
@@ -118,22 +121,28 @@ public final class SequenceAppender {
     return superseded;
   }
 
-  /** Stores the additions, passes the superseded jobs to {@code cancel}, and blocks each new job that is not the first of its sequence. */
-  public void store(Consumer<List<Cancellation>> cancel) {
+  /**
+   * Stores the additions, passes the superseded jobs to {@code cancel}, and blocks each new job that is not the first of its sequence.
+   *
+   * @return the earlier jobs that it has unblocked; background work skips locked sequences, so constant enqueueing would otherwise stall them
+   */
+  public List<JobHeader> store(Consumer<List<Cancellation>> cancel) {
     Map<Boolean, List<Sequence>> byUse = sequences.values().stream().collect(partitioningBy(sequence -> sequence.lastSeq() != null));
     unlessEmpty(requireNonNull(byUse.get(true)), mapper::save);
     unlessEmpty(requireNonNull(byUse.get(false)), mapper::delete);
     unlessEmpty(members, mapper::addMembers);
     unlessEmpty(List.copyOf(superseding.values()), mapper::clearHalts);
     if (added.isEmpty()) {
-      return;
+      return List.of();
     }
     unlessEmpty(cancellations, cancel);
-    Set<Long> heads = mapper.heads(List.copyOf(sequences.keySet())).stream().map(Head::seq).collect(toSet());
+    List<Head> first = mapper.heads(List.copyOf(sequences.keySet()));
+    Set<Long> heads = first.stream().map(Head::seq).collect(toSet());
     Set<String> cancelled = cancellations.stream().map(Cancellation::jobId).collect(toSet());
     unlessEmpty(added.stream()
         .filter(each -> !cancelled.contains(each.job().jobId()) && (!heads.contains(each.job().seq()) || each.runAt() != each.job().runAt()))
         .map(each -> new Start(each.job().seq(), each.runAt(), !heads.contains(each.job().seq()))).toList(), mapper::setStarts);
+    return Sequences.unblock(tx, first);
   }
 
   private static <T> void unlessEmpty(List<T> rows, Consumer<List<T>> statement) {

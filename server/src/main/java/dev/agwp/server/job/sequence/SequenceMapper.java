@@ -54,6 +54,9 @@ public interface SequenceMapper {
   /** Locks the existing sequences in the order of the list, and returns them without their versions. */
   List<Sequence> lock(@Param("rows") List<SequenceKey> keys);
 
+  /** Locks the sequences without waiting, and returns those that another transaction holds. */
+  Set<SequenceKey> lockUnlessHeld(@Param("rows") List<SequenceKey> keys);
+
   void save(@Param("rows") List<Sequence> sequences);
 
   void delete(@Param("rows") List<Sequence> sequences);
@@ -84,7 +87,7 @@ public interface SequenceMapper {
   /** Returns 0 if the job does not halt its sequence. */
   int skip(@Param("seq") long seq);
 
-  List<Position> finishedMembers(@Param("limit") int limit);
+  List<Position> finishedMembers(@Param("afterSeq") long afterSeq, @Param("limit") int limit);
 
   void deleteFinished(@Param("ids") Long[] seqs);
 

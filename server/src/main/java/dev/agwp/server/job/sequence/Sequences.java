@@ -14,6 +14,7 @@ import dev.agwp.server.job.store.StateMapper;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.Reason;
 import dev.agwp.server.storage.Transaction;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -33,6 +34,11 @@ public final class Sequences {
     SequenceMapper.of(tx).finish(JobHeader.seqs(jobs));
   }
 
+  /** Locks the sequences of these jobs in the order that enqueueing uses. */
+  public static List<Sequence> lock(Transaction tx, List<JobHeader> jobs) {
+    return SequenceMapper.of(tx).lock(keys(SequenceMapper.of(tx).membersOf(JobHeader.seqs(jobs))));
+  }
+
   /**
    * Locks the sequences of jobs that are to be queued again.
    *
@@ -40,9 +46,8 @@ public final class Sequences {
    */
   public static void checkRetry(Transaction tx, List<JobHeader> jobs) {
     SequenceMapper mapper = SequenceMapper.of(tx);
-    Long[] seqs = JobHeader.seqs(jobs);
-    Set<Long> last = mapper.lock(keys(mapper.membersOf(seqs))).stream().map(Sequence::lastSeq).collect(toSet());
-    Set<Long> halting = mapper.haltingAmong(seqs);
+    Set<Long> last = lock(tx, jobs).stream().map(Sequence::lastSeq).collect(toSet());
+    Set<Long> halting = mapper.haltingAmong(JobHeader.seqs(jobs));
     for (JobHeader job : jobs) {
       if (!last.contains(job.seq()) && !halting.contains(job.seq())) {
         throw new ApiException(FAILED_PRECONDITION, "job " + job.jobId() + " cannot be queued again, because its sequence has a later job; "
@@ -59,24 +64,23 @@ public final class Sequences {
     return unblock(tx, mapper.heads(keys(members)));
   }
 
-  /** Unblocks the jobs that follow these finished members, and returns them. A member stays for a later call if that job is locked. */
+  /** Unblocks the jobs that follow these finished members, and returns them. A member stays if its sequence or successor is locked. */
   public static List<JobHeader> advance(Transaction tx, List<Position> finished) {
     SequenceMapper mapper = SequenceMapper.of(tx);
-    List<SequenceKey> keys = keys(finished);
-    mapper.lock(keys);
-    List<Head> heads = mapper.heads(keys);
+    Set<SequenceKey> held = new HashSet<>(mapper.lockUnlessHeld(keys(finished)));
+    List<Head> heads = mapper.heads(keys(finished).stream().filter(key -> !held.contains(key)).toList());
     List<JobHeader> unblocked = unblock(tx, heads);
     Set<Long> unblockedSeqs = Set.of(JobHeader.seqs(unblocked));
-    Set<SequenceKey> stillBlocked = heads.stream().filter(head -> head.blocked() && !unblockedSeqs.contains(head.seq())).map(Head::sequence)
-        .collect(toSet());
+    heads.stream().filter(head -> head.blocked() && !unblockedSeqs.contains(head.seq())).map(Head::sequence).forEach(held::add);
     // A head can be in the list if it was retried since. Should it have finished again by now, its successor still needs its row.
     Set<Long> headSeqs = heads.stream().map(Head::seq).collect(toSet());
-    mapper.deleteFinished(finished.stream().filter(member -> !stillBlocked.contains(member.sequence()) && !headSeqs.contains(member.seq()))
+    mapper.deleteFinished(finished.stream().filter(member -> !held.contains(member.sequence()) && !headSeqs.contains(member.seq()))
         .map(Position::seq).toArray(Long[]::new));
     return unblocked;
   }
 
-  private static List<JobHeader> unblock(Transaction tx, List<Head> heads) {
+  /** Unblocks the heads that still wait for their turn, and returns them. The transaction must have locked their sequences. */
+  static List<JobHeader> unblock(Transaction tx, List<Head> heads) {
     Long[] seqs = heads.stream().filter(Head::blocked).map(Head::seq).toArray(Long[]::new);
     return seqs.length == 0 ? List.of() : StateMapper.of(tx).unblock(seqs);
   }

@@ -161,7 +161,11 @@ final class Enqueuer {
         changedIds.add(job.jobId());
       }
     }
-    sequences.store(superseded -> writes.cancel(tx, superseded));
+    writes.wakeups().queued(tx, sequences.store(superseded -> writes.cancel(tx, superseded)));
+    if (!changedIds.isEmpty()) {
+      // A predecessor may finish while this transaction holds the sequence's lock.
+      writes.wakeups().sequencesChanged(tx);
+    }
     if (!deadlines.isEmpty()) {
       DeadlineMapper.of(tx).add(deadlines);
     }

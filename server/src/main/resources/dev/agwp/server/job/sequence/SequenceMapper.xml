@@ -50,6 +50,13 @@
     select value->>'queue' as queue, value->>'key' as key, cast(null as bigint) as version, seq as last_seq from locked where seq is not null
   </select>
 
+  <select id="lockUnlessHeld" resultType="dev.agwp.server.job.sequence.SequenceMapper$SequenceKey" affectData="true" flushCache="true">
+    select value->>'queue' as queue, value->>'key' as key
+      from <include refid="dialect.rows"/>
+     where (select 1 from job_sequence where <include refid="is_given_key"/> <include refid="dialect.skip_locked"/>) is null
+       and (select 1 from job_sequence where <include refid="is_given_key"/>) is not null
+  </select>
+
   <insert id="save">
     insert into job_sequence (queue, sequence_key, version, last_seq)
     select value->>'queue', value->>'key', cast(value->>'version' as bigint), cast(value->>'last_seq' as bigint)
@@ -71,6 +78,7 @@
   <sql id="lock_job" databaseId="postgresql">for update of job</sql>
   <sql id="lock_job" databaseId="sqlite"/>
 
+  <!-- After waiting for a lock, PostgreSQL reads only the job's row again, so a parent that has just begun to wait shows in blocked_by. -->
   <select id="lockUnfinished" resultType="dev.agwp.server.job.sequence.SequenceMapper$Unfinished" affectData="true" flushCache="true">
     with wanted as materialized (
       select value->>'queue' as wanted_queue, value->>'key' as wanted_key,
@@ -89,7 +97,8 @@
        order by seq + 0 desc
     )
     select queue, sequence_key as key, job_id,
-           state = 'claimed' or (select 1 from job_step where job_step.seq = job.seq and released_attempts is not null limit 1) is not null as claimed,
+           state = 'claimed' or coalesce(blocked_by = 'children', false)
+             or (select 1 from job_step where job_step.seq = job.seq and released_attempts is not null limit 1) is not null as claimed,
            claimed_at is not null as started, burst_started_at
       from member cross join job
      where seq = member_seq
@@ -170,7 +179,7 @@
   </update>
 
   <select id="finishedMembers" resultType="dev.agwp.server.job.sequence.SequenceMapper$Position">
-    select queue, sequence_key as key, seq from sequence_member where status = 'finished' order by seq limit #{limit}
+    select queue, sequence_key as key, seq from sequence_member where status = 'finished' and seq &gt; #{afterSeq} order by seq limit #{limit}
   </select>
 
   <delete id="deleteFinished">
