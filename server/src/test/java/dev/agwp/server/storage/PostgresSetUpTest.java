@@ -153,15 +153,16 @@ final class PostgresSetUpTest {
   }
 
   @Test
-  void a_backup_is_not_in_the_way_of_an_upgrade_and_a_transaction_that_has_written_is_named() throws SQLException {
+  void an_upgrade_that_a_writer_or_a_backup_blocks_succeeds_afterwards() throws SQLException {
     try (TestDatabase database = asOfTheLastRelease(); Connection other = database.connect(); Statement statement = other.createStatement()) {
-      statement.execute("begin; update job set priority = 1");
-      assertThatThrownBy(() -> AgwpDatabase.open(database.url() + "&options=-c%20lock_timeout=100ms")).isInstanceOf(CannotOpenDatabase.class)
-          .hasMessageContaining("another transaction blocked the migration").hasMessageEndingWith("start again");
+      for (String blocker : List.of("update job set priority = 1", "lock table job in access share mode")) {
+        statement.execute("begin; " + blocker);
+        assertThatThrownBy(() -> AgwpDatabase.open(database.url() + "&options=-c%20lock_timeout=100ms")).isInstanceOf(CannotOpenDatabase.class)
+            .hasMessageContaining("another transaction blocked the migration").hasMessageEndingWith("start again");
+        statement.execute("commit");
+      }
 
-      statement.execute("commit; " + PUBLISH);
-      statement.execute("begin isolation level repeatable read; lock table "
-          + String.join(", ", database.rows("select tablename from pg_tables where schemaname = 'public'")) + " in access share mode");
+      statement.execute(PUBLISH);
       AgwpDatabase.open(database.url()).close();
     }
   }
