@@ -89,7 +89,8 @@ final class PostgresqlDatabase extends PooledDatabase {
     // Error details quote the row, which would put payloads and webhook secrets in the log.
     pool.addDataSourceProperty("logServerErrorDetail", "false");
     pool.addDataSourceProperty("socketTimeout", String.valueOf(PostgresSessions.SOCKET_TIMEOUT_SECONDS));
-    pool.setDataSource(sessions.dataSource(pool.getDataSourceProperties(), SESSION_SETTINGS, PostgresqlMigration.VERSION_MARK, StalledTransactions.MARK));
+    pool.setDataSource(sessions.dataSource(pool.getDataSourceProperties(), SESSION_SETTINGS, PostgresqlMigration.VERSION_MARK,
+        StalledTransactions.MARK));
     return new PostgresqlDatabase(url, tables, size, sessions, DatabaseKind.start(pool));
   }
 

@@ -42,8 +42,10 @@ final class PostgresqlMigration {
     if (version != Migrations.NONE) {
       requireNoOtherRelease(database);
     }
-    Migrations.apply(DatabaseKind.POSTGRESQL, database, sessions.schema().installedIn(), version, new Script(Event.BEFORE_EACH_MIGRATE, "save_grants"),
-        new Script(Event.AFTER_EACH_MIGRATE, "copy_grants"), new Script(Event.AFTER_EACH_MIGRATE, "replica_identity"));
+    Migrations.apply(DatabaseKind.POSTGRESQL, database, sessions.schema().installedIn(), version,
+        new Script(Event.BEFORE_EACH_MIGRATE, "save_grants"),
+        new Script(Event.AFTER_EACH_MIGRATE, "copy_grants"),
+        new Script(Event.AFTER_EACH_MIGRATE, "replica_identity"));
   }
 
   private static void requireNoOtherRelease(DataSource database) throws SQLException {

@@ -1,6 +1,7 @@
 -- A 1.x server or command validates the history before it starts. It rejects a row that has no script, and prints this description.
 insert into schema_history (installed_rank, version, description, type, script, installed_by, execution_time, success)
-select max(installed_rank) + 1, null, 'THIS DATABASE WAS UPGRADED TO AGWP 2. Start agwp-server 2.0.0 or later, or restore the backup. Do not run repair',
+select max(installed_rank) + 1, null,
+       'THIS DATABASE WAS UPGRADED TO AGWP 2. Start agwp-server 2.0.0 or later, or restore the backup. Do not run repair',
        'JDBC', 'shut_out', '', 0, true
   from schema_history;
 
