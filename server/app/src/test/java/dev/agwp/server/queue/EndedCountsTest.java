@@ -96,8 +96,8 @@ final class EndedCountsTest {
           work(database, api, "w" + i, random);
         }
       }, caller -> new Thread(caller).start())).toList();
-      await().until(() -> database.number("select count(*) from job where state = 'succeeded'") > 0);
-      await().until(() -> database.number("select count(*) from job where finished_at = 1") < LONG_DEAD_JOBS);
+      await().atMost(SOON).until(() -> database.number("select count(*) from job where state = 'succeeded'") > 0);
+      await().atMost(SOON).until(() -> database.number("select count(*) from job where finished_at = 1") < LONG_DEAD_JOBS);
       server.process().destroyForcibly().onExit().join();
     }
     for (CompletableFuture<Void> caller : callers) {
