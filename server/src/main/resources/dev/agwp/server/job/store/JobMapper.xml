@@ -88,10 +88,16 @@
     select job_id, <include refid="bytes"/> as bytes from job where <include refid="has_any_id"/>
   </select>
 
+  <!-- Only job_unique_key has this order. With "=", a plan for an empty table may use job_by_state, and read the queue's backlog for each key. -->
+  <sql id="has_given_unique_key" databaseId="postgresql">unique_key between value->>'key' and value->>'key' order by unique_key limit 1</sql>
+  <sql id="has_given_unique_key" databaseId="sqlite">unique_key = value->>'key'</sql>
+
   <select id="findByUniqueKeys" resultType="dev.agwp.server.job.store.JobMapper$KeyHolder">
     with holder as materialized (
       select value->>'queue' as queue, value->>'key' as unique_key,
-             (select job_id from job where queue = value->>'queue' and unique_key = value->>'key' and state in ('queued', 'claimed')) as job_id
+             (select job_id
+                from job
+               where queue = value->>'queue' and state in ('queued', 'claimed') and <include refid="has_given_unique_key"/>) as job_id
         from <include refid="dialect.rows"/>
     )
     select queue, unique_key, job_id from holder where job_id is not null
