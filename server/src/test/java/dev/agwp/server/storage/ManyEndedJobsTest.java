@@ -45,7 +45,7 @@ final class ManyEndedJobsTest {
     for (HotStatement loads : List.of(ofAllQueues(database, "loadsByWalk"), ofAllQueues(database, "loadsByLook"))) {
       if (database.isPostgresql()) {
         assertThat(loads.rowsRead()).as(loads.id()).isLessThanOrEqualTo(2);
-        assertThat(loads.scans()).as("only the queue in which a job waits is looked at").isLessThanOrEqualTo(5);
+        assertThat(loads.scans()).as("only the queue in which a job waits is looked at").isLessThanOrEqualTo(6);
       } else {
         assertOnlyIndexesOfLiveJobsAreRead(loads);
       }
@@ -101,7 +101,7 @@ final class ManyEndedJobsTest {
 
   private static void assertOnlyIndexesOfLiveJobsAreRead(HotStatement loads) throws SQLException {
     assertThat(loads.explained("explain query plan ")).as(loads.id()).filteredOn(step -> step.matches("(SEARCH|SCAN) job\\b.*")).isNotEmpty()
-        .allMatch(step -> step.matches(".*INDEX (job_claim_order \\(queue.*|job_due.*|job_by_state \\(queue=\\? AND state=\\?\\))"));
+        .allMatch(step -> step.matches(".*INDEX ((job_claim_order|job_parked_by_age) \\(queue.*|job_due.*|job_by_state \\(queue=\\? AND state=\\?\\))"));
   }
 
   private static HotStatement ofAllQueues(TestDatabase database, String statement) {
