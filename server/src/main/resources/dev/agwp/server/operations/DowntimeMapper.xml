@@ -14,12 +14,14 @@
 
   <!--
     An attempt's timeout is not extended, because the worker kept running. A claimable job's lease was already found to have expired. recheck_at
-    stays in the past, and the next check of due jobs moves it to the end of the lease.
+    stays in the past, and the next check of due jobs moves it to the end of the lease. updated_at moves too, because a heartbeat derives the
+    default length of the lease from it.
   -->
   <update id="extendClaims">
     update job
        set lease_expires_at = case when <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> &lt; lease_expires_at + #{durationMs}
-                                   then <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> else lease_expires_at + #{durationMs} end
+                                   then <include refid="dev.agwp.server.job.store.JobMapper.timeout_at"/> else lease_expires_at + #{durationMs} end,
+           updated_at = updated_at + #{durationMs}
      where recheck_at is not null
        and state = 'claimed'
        and not claimable

@@ -52,6 +52,8 @@ final class DowntimeTest {
       assertThat(database.number(EXPIRY.formatted(VALID))).isEqualTo(extended);
       JsonNode claimed = restarted.claim("other", "\"max_jobs\": 10", Api.SOON);
       assertThat(claimed.findValuesAsText("job_id")).containsExactly(EXPIRED);
+      JsonNode renewed = restarted.call("heartbeat", VALID, "w", "\"fencing_token\": 2").ok();
+      assertThat(Instant.parse(renewed.required("lease_expires_at").asText())).isBeforeOrEqualTo(Instant.now().plusMillis(TEN_MINUTES));
       restarted.call("complete", VALID, "w", "\"fencing_token\": 2").ok();
     }
   }
