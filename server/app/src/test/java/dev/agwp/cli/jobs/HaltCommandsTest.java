@@ -33,7 +33,7 @@ final class HaltCommandsTest {
     assertThat(here("jobs", "show", charge, server).out()).containsPattern("halts_sequence +true \\(.* jobs retry " + charge + ", or jobs skip");
     assertThat(here("jobs", "show", ship, server).out()).containsPattern("waiting_for +halted \\(job " + charge + " halts the sequence");
     assertThat(here("queues", server).out()).containsPattern("HALTED\nq .* 1\n");
-    assertThat(here("doctor", server).out()).containsPattern("warning +sequences +dead or failed jobs halt sequences in q\\. ");
+    assertThat(here("doctor", server).out()).containsPattern("warning +halts +dead or failed jobs halt sequences in q\\. ");
     assertThat(api.get("/metrics").text()).contains("agwp_queue_halted_sequences{queue=\"q\"} 1.0");
 
     assertThat(here("jobs", "skip", unrelated, server).status()).isOne();
@@ -41,7 +41,7 @@ final class HaltCommandsTest {
 
     assertThat(api.job(ship).has("waiting_for")).isFalse();
     assertThat(here("queues", server).out()).doesNotContain("HALTED");
-    assertThat(here("doctor", server).out()).contains("no sequence is halted");
+    assertThat(here("doctor", server).out()).contains("is reachable").doesNotContain("halt");
   }
 
   @Test

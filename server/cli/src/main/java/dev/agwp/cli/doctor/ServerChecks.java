@@ -106,8 +106,11 @@ final class ServerChecks {
     Predicate<Queue> isPaused = Queue::getPaused;
     check("paused", names(queues, isPaused), "no queue is paused", "paused queues: ",
         "To resume a queue, run " + server.program() + " queues resume QUEUE.");
-    check("sequences", names(queues, queue -> queue.getHaltedSequences() != null), "no sequence is halted", "dead or failed jobs halt sequences in ",
-        "Find the jobs with " + server.program() + " jobs list --halting, and retry, rerun or skip each.");
+    Predicate<Queue> hasHalts = queue -> queue.getHaltedSequences() != null;
+    if (queues.stream().anyMatch(hasHalts)) {
+      check("halts", names(queues, hasHalts), "", "dead or failed jobs halt sequences in ",
+          "Find the jobs with " + server.program() + " jobs list --halting, and retry, rerun or skip each.");
+    }
     Set<String> deadLetterQueues = queues.stream().map(Queue::getDeadLetterQueue).collect(Collectors.toSet());
     Predicate<Queue> needsWorker = isPaused.negate().and(queue -> !deadLetterQueues.contains(queue.getQueue()));
     // The ready age ignores jobs that wait for a limit of their key, and is absent if no job waits.
