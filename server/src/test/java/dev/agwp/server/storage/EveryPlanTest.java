@@ -39,8 +39,7 @@ final class EveryPlanTest {
   private static final List<String> AT_AN_END = List.of("AuditMapper.removeCut audit_event_pkey", "SearchMapper.lastSeq job_pkey",
       "DependencyMapper.anyUnsettled job_dependency_unsettled", "DependencyMapper.takeUnsettled job_dependency_unsettled",
       "FairMapper.find job_pkey", "DatabaseMapper.raiseSequences job_pkey", "DatabaseMapper.sequencesBehind job_pkey",
-      "DatabaseMapper.writtenAhead job_pkey", "IdentityMapper.raiseTokens job_pkey",
-      "SequenceMapper.finishedMembers sequence_member_finished");
+      "DatabaseMapper.writtenAhead job_pkey", "IdentityMapper.raiseTokens job_pkey");
   /** After a restore or an upgrade, and the report that is chosen where it is the quicker one. */
   private static final List<String> MEANT_TO_READ_ALL =
       List.of("LeaseMapper.endAll lease", "LeaseMapper.endAllPaths lease_path_of_lease", "QueueMapper.loadsByWalk job_due",
@@ -48,7 +47,7 @@ final class EveryPlanTest {
   /** The same ones, as far as SQLite has no key for them. */
   private static final List<String> ON_SQLITE = List.of("DatabaseMapper.writtenAhead job", "DependencyMapper.anyUnsettled job_dependency_unsettled",
       "DependencyMapper.takeUnsettled job_dependency_unsettled", "LeaseMapper.endAll lease", "LeaseMapper.endAllPaths lease_path_of_lease",
-      "DowntimeMapper.extendFileLeases lease_path_of_lease", "SequenceMapper.finishedMembers sequence_member_finished");
+      "DowntimeMapper.extendFileLeases lease_path_of_lease");
   private static final String OF_THE_CATALOG = "(CommitMapper|DatabaseMapper|ReplicaMapper)\\..*";
   /** The queues of one claim, the webhooks that a server sends to at once, or one row. */
   private static final List<String> WITH_FEW_ROWS =
