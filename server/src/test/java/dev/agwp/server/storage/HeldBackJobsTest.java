@@ -34,6 +34,8 @@ import org.junit.jupiter.api.Test;
 final class HeldBackJobsTest {
   private static final int JOBS = 5_000;
   private static final int KEYS = 20;
+  /** The transaction also parks the backlog, in growing windows that each pass the index entries of the jobs parked before. */
+  private static final int READS_TO_PARK = 2 * JOBS;
   private static final String KEY_BY_KEY = "'k' || ((n - 1) / " + JOBS / KEYS + ")";
   private static final long FAR_AHEAD = 4_102_444_800_000L;
 
@@ -90,7 +92,7 @@ final class HeldBackJobsTest {
 
       assertThat(claimTogether(database, KEYS, worker -> List.of("q"))).hasSize(KEYS);
 
-      assertThat(readInClaimOrder(database)).isLessThan(2 * JOBS);
+      assertThat(readInClaimOrder(database)).isLessThan(2 * JOBS + READS_TO_PARK);
     }
   }
 
@@ -101,7 +103,7 @@ final class HeldBackJobsTest {
 
       assertThat(claimTogether(database, KEYS, worker -> List.of("q", "own" + worker))).containsExactly(1L);
 
-      assertThat(readInClaimOrder(database)).isLessThan(2 * JOBS);
+      assertThat(readInClaimOrder(database)).isLessThan(2 * JOBS + READS_TO_PARK);
     }
   }
 
