@@ -24,7 +24,8 @@ final class PinnedContractTest {
         "attestation_key_id", "concurrency_key", "waiting_for", "traceparent", "claimed_at", "labels",
         "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons", "dead_letter_of", "name", "after", "on_dependency_failure",
         "retry_jitter_percent", "timeout_seconds", "rerun_of", "attempts_used", "subject", "request_id", "sequence_key", "sequence_mode",
-        "sequence_version", "max_delay_seconds", "superseded_by", "start_by", "delay_seconds", "parent_id", "type", "halt_on_failure", "halts_sequence");
+        "sequence_version", "max_delay_seconds", "superseded_by", "start_by", "delay_seconds", "parent_id", "type", "halt_on_failure",
+        "halts_sequence");
     assertThat(numbers("EnqueueJobRequest"))
         .containsExactly("queue", "payload", "priority", "run_at", "max_attempts", "unique_key", "subject_digest", "concurrency_key",
             "traceparent", "labels", "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons", "name", "after",

@@ -39,7 +39,7 @@ final class TidyTest {
       "server/src/main/java/dev/agwp/server/AgwpServer.java");
   private static final Pattern SNIPPET = Pattern.compile("<!-- snippet: (\\S+)#(\\S+) -->\\s*```\\w*\\n(.*?)```", Pattern.DOTALL);
   private static final Pattern TABLE = Pattern.compile("create table (\\w+) \\((.*?)\\n\\)", Pattern.DOTALL);
-  private static final Pattern COLUMN = Pattern.compile("(?m)^  (\\w+) ");
+  private static final Pattern COLUMN = Pattern.compile("(?m)^  (?!constraint |primary |unique |check )(\\w+) ");
 
   @Test
   void what_is_imported_is_used() {
@@ -77,7 +77,7 @@ final class TidyTest {
   @Test
   void a_select_that_writes_says_so() {
     assertKept("Mapper.xml", file -> true, TidyRules::selectsThatHideTheirWriting, "<select id=\"a\">\n  update job\n</select>");
-    assertThat(Repository.read(Path.of("server/src/main/resources/dev/agwp/server/job/store/JobMapper.xml"))).contains("affectData=\"true\"");
+    assertThat(Repository.read(Path.of("server/src/main/resources/dev/agwp/server/job/store/StateMapper.xml"))).contains("affectData=\"true\"");
   }
 
   @Test
@@ -97,7 +97,8 @@ final class TidyTest {
   @Test
   void both_databases_have_the_same_migrations_tables_and_columns() {
     assertThat(names(Repository.files(".sql"), "/postgresql/")).isEqualTo(names(Repository.files(".sql"), "/sqlite/")).isNotEmpty();
-    assertThat(columns("/postgresql/")).isEqualTo(columns("/sqlite/")).anyMatch(column -> column.equals("job.attempts_used"));
+    assertThat(columns("/schema/postgresql.sql")).isEqualTo(columns("/schema/sqlite.sql"))
+        .anyMatch(column -> column.equals("job.attempts_used"));
   }
 
   @Test
@@ -134,9 +135,9 @@ final class TidyTest {
     return names;
   }
 
-  private static Set<String> columns(String folder) {
+  private static Set<String> columns(String schemaFile) {
     Set<String> columns = new TreeSet<>();
-    Repository.files(".sql").stream().filter(file -> file.toString().contains(folder)).forEach(file -> {
+    Repository.files(".sql").stream().filter(file -> file.toString().endsWith(schemaFile)).forEach(file -> {
       Matcher table = TABLE.matcher(Repository.read(file));
       while (table.find()) {
         Matcher column = COLUMN.matcher(table.group(2));

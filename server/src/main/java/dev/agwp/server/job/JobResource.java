@@ -58,7 +58,8 @@ public final class JobResource implements JobsApi {
       String uniqueKey, String concurrencyKey, String sequenceKey, String idSuffix, String parentId, String nameContains, String rerunOf,
       Boolean isRerun, String type, Boolean haltsSequence) {
     JobSearch search = SearchJobs.asked(queue, state, labels, worker, outcome, errorReason, text, createdAfter, createdBefore,
-        new JobSearch.Identifiers(name, uniqueKey, concurrencyKey, sequenceKey, idSuffix, parentId, nameContains, rerunOf, isRerun, type, haltsSequence));
+        new JobSearch.Identifiers(name, uniqueKey, concurrencyKey, sequenceKey, idSuffix, parentId, nameContains, rerunOf, isRerun, type,
+            haltsSequence));
     return operations.search().page(context, search, pageSize, pageToken);
   }
 
@@ -68,7 +69,8 @@ public final class JobResource implements JobsApi {
       String uniqueKey, String concurrencyKey, String sequenceKey, String idSuffix, String parentId, String nameContains, String rerunOf,
       Boolean isRerun, String type, Boolean haltsSequence) {
     JobSearch search = SearchJobs.asked(queue, state, labels, worker, outcome, errorReason, text, createdAfter, createdBefore,
-        new JobSearch.Identifiers(name, uniqueKey, concurrencyKey, sequenceKey, idSuffix, parentId, nameContains, rerunOf, isRerun, type, haltsSequence));
+        new JobSearch.Identifiers(name, uniqueKey, concurrencyKey, sequenceKey, idSuffix, parentId, nameContains, rerunOf, isRerun, type,
+            haltsSequence));
     return operations.search().count(context, search, groupBy, pageToken);
   }
 

@@ -37,7 +37,7 @@ public final class SchemaFile {
     List<SchemaObject> objects = new ArrayList<>();
     for (MatchResult table : TABLE.matcher(sql).results().toList()) {
       String name = table.group(1);
-      objects.add(new SchemaObject(name, "create table " + name + table.group(3)));
+      objects.add(new SchemaObject(name, table.group().substring(0, table.end(1) - table.start()) + table.group(3)));
       table.group(2).lines().forEach(entry -> objects.add(new SchemaObject(name, entry.replaceFirst(",$", ""))));
       STATEMENT.matcher(table.group(4)).results().forEach(statement -> objects.add(new SchemaObject(name, statement.group(1))));
     }

@@ -36,6 +36,7 @@ final class SqliteMigration {
       // Locks before connecting, so that a waiting process is not mistaken for a running server.
       lock.lock();
       HikariDataSource pool = DatabaseKind.start(config);
+      boolean migrated = false;
       try {
         // SQLite has written a header, unless the URL's parameters led it to another file.
         if (created && file.toFile().length() == 0) {
@@ -44,10 +45,12 @@ final class SqliteMigration {
           throw new CannotOpenDatabase("SQLite opened a file other than " + file + ": remove the parameters from the URL", null);
         }
         migrate(file, pool);
+        migrated = true;
         return pool;
-      } catch (RuntimeException failed) {
-        pool.close();
-        throw failed;
+      } finally {
+        if (!migrated) {
+          pool.close();
+        }
       }
     } catch (IOException unwritable) {
       throw new CannotOpenDatabase("the directory of the database must be writable: " + lockFile + " cannot be written", unwritable);

@@ -89,7 +89,7 @@ final class LargeAnswersTest {
     LimitedQueues limited = new LimitedQueues(database, signals);
     Bookmarks bookmarks = new Bookmarks(database);
     JobWrites writes = new JobWrites(new ValidatedChanges(), limited, bookmarks, signals, new JobMeters(metrics, new QueueActivity()), jobId -> {});
-    return JobOperations.on(database, writes, new JobClaimer(writes, limited, bookmarks), 
+    return JobOperations.on(database, writes, new JobClaimer(writes, limited, bookmarks),
         waiters, metrics, new WorkerContacts(System::nanoTime), false, false);
   }
 }

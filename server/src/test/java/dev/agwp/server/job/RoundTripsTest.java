@@ -21,8 +21,10 @@ final class RoundTripsTest {
   void batches_with_sequences_deadlines_and_duplicates_need_far_fewer_round_trips_than_they_have_jobs() throws IOException {
     try (TestDatabase database = TestDatabase.postgresql(); DatabaseLine line = new DatabaseLine(database)) {
       Api api = line.serve(CallLimits.DEFAULT);
-      IntFunction<String> inOrder = n -> "\"sequence_key\": \"k" + n / 2 + "\", \"request_id\": \"r" + n + "\", \"start_by\": \"2100-01-01T00:00:00Z\"";
-      IntFunction<String> chained = n -> "\"unique_key\": \"u" + n + "\", \"name\": \"n" + n + (n == 0 ? "\"" : "\", \"after\": [\"n" + (n - 1) + "\"]");
+      IntFunction<String> inOrder =
+          n -> "\"sequence_key\": \"k" + n / 2 + "\", \"request_id\": \"r" + n + "\", \"start_by\": \"2100-01-01T00:00:00Z\"";
+      IntFunction<String> chained =
+          n -> "\"unique_key\": \"u" + n + "\", \"name\": \"n" + n + (n == 0 ? "\"" : "\", \"after\": [\"n" + (n - 1) + "\"]");
 
       assertThat(enqueue(api, line, inOrder)).as("the resent batch").isEqualTo(enqueue(api, line, inOrder));
       assertThat(enqueue(api, line, chained)).as("the duplicates").isEqualTo(enqueue(api, line, chained));

@@ -101,7 +101,8 @@ final class ManyEndedJobsTest {
 
   private static void assertOnlyIndexesOfLiveJobsAreRead(HotStatement loads) throws SQLException {
     assertThat(loads.explained("explain query plan ")).as(loads.id()).filteredOn(step -> step.matches("(SEARCH|SCAN) job\\b.*")).isNotEmpty()
-        .allMatch(step -> step.matches(".*INDEX ((job_claim_order|job_parked_by_age) \\(queue.*|job_due.*|job_by_state \\(queue=\\? AND state=\\?\\))"));
+        .allMatch(step -> step.matches(
+            ".*INDEX ((job_claim_order|job_parked_by_age) \\(queue.*|job_due.*|job_by_state \\(queue=\\? AND state=\\?\\))"));
   }
 
   private static HotStatement ofAllQueues(TestDatabase database, String statement) {

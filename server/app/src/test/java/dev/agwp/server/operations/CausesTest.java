@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import dev.agwp.app.AgwpCommand;
 import dev.agwp.app.AgwpCommand.Running;
 import dev.agwp.server.testing.Api;
-import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.testing.Thorough;
 import java.io.IOException;

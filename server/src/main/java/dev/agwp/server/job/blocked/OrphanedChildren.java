@@ -7,7 +7,7 @@ import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.storage.Transaction;
 import java.util.List;
 
-/** Cancels the children for which a cancelled parent was waiting. Its cancellation lists them, so a tree of any size is cancelled in small batches. */
+/** Cancels the children for which a cancelled parent was waiting. They are listed in a table, so that any tree goes in small batches. */
 final class OrphanedChildren {
   private static final int BATCH_SIZE = 100;
 
@@ -16,7 +16,8 @@ final class OrphanedChildren {
   /** Cancels one batch, and returns whether more children may remain. */
   static boolean cancelSome(Transaction tx, JobWrites writes) {
     List<Orphan> orphans = DependencyMapper.of(tx).takeOrphans(BATCH_SIZE);
-    writes.cancel(tx, orphans.stream().filter(Orphan::isChild).map(child -> Cancellation.parentCancelled(child.childId(), child.parentId())).toList());
+    writes.cancel(tx,
+        orphans.stream().filter(Orphan::isChild).map(child -> Cancellation.parentCancelled(child.childId(), child.parentId())).toList());
     return orphans.size() == BATCH_SIZE;
   }
 }

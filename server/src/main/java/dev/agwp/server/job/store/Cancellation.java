@@ -22,7 +22,8 @@ public record Cancellation(String jobId, @Nullable String reason, @Nullable Stri
   }
 
   public static Cancellation dependencyFailed(String jobId, String dependencyId, String result) {
-    return new Cancellation(jobId, "dependency_failed", "This job depends on job " + dependencyId + ", which finished as " + result + ".", null, null);
+    return new Cancellation(jobId, "dependency_failed",
+        "This job depends on job " + dependencyId + ", which finished as " + result + ".", null, null);
   }
 
   public static Cancellation parentCancelled(String jobId, String parentId) {

@@ -27,7 +27,9 @@
   <!-- Joins the rows of "wanted" with their unfinished and halted members. The offset keeps PostgreSQL from scanning the members of all keys. -->
   <sql id="wanted_members" databaseId="postgresql">
     wanted
-    cross join lateral (select * from sequence_member where <include refid="is_wanted_member"/> and status &lt;&gt; 'finished' offset 0) as found
+    cross join lateral (select seq, sequence_key, burst_started_at, halt_on_failure, status
+                          from sequence_member
+                         where <include refid="is_wanted_member"/> and status &lt;&gt; 'finished' offset 0) as found
   </sql>
   <sql id="wanted_members" databaseId="sqlite">
     wanted cross join sequence_member on <include refid="is_wanted_member"/> and status &lt;&gt; 'finished'

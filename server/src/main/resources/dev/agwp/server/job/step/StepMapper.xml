@@ -56,8 +56,9 @@
 
   <select id="childSizes" resultType="dev.agwp.server.job.step.StepMapper$ChildSize">
     select child_id,
-           (select <include refid="dev.agwp.server.job.store.JobMapper.bytes"/> from job where seq = (select seq from job_definition where job_id = child_id))
-             as bytes
+           (select <include refid="dev.agwp.server.job.store.JobMapper.bytes"/>
+              from job
+             where seq = (select seq from job_definition where job_id = child_id)) as bytes
       from job_child
      where <include refid="is_of_step"/>
        and place &gt;= #{fromPlace}

@@ -195,7 +195,8 @@
     update job
        set state = 'queued',
            claimable = delay_ms = 0 and <include refid="dev.agwp.server.job.store.JobMapper.has_numbers"/>,
-           recheck_at = case when delay_ms &gt; 0 or not <include refid="dev.agwp.server.job.store.JobMapper.has_numbers"/> then now_ms + delay_ms end,
+           recheck_at = case when delay_ms &gt; 0 or not <include refid="dev.agwp.server.job.store.JobMapper.has_numbers"/>
+                             then now_ms + delay_ms end,
            run_at = case when delay_ms &gt; 0 then now_ms + delay_ms else run_at end,
            attempts_used = attempts_used - 1,
            claimed_by = null,

@@ -68,14 +68,11 @@
      group by used_key
   </select>
 
-  <!-- The claims in the rate window of the key in the property. Like the queue's own window, it ignores claims far in the future. -->
+  <!-- The claims in the rate window, of all keys. Like the queue's own window, it ignores claims far in the future. -->
   <sql id="recent_claims">
-    key_claims
-     where key_claims.queue = #{queue.name}
-       and key_claims.concurrency_key = ${key}
-       and key_claims.claimed_at between #{queue.windowStartMs} and #{queue.windowEndMs}
+    key_claims where key_claims.queue = #{queue.name} and key_claims.claimed_at between #{queue.windowStartMs} and #{queue.windowEndMs}
   </sql>
-  <sql id="count_recent_claims">(select cast(coalesce(sum(jobs), 0) as bigint) from <include refid="recent_claims"/>)</sql>
+  <sql id="count_recent_claims">select cast(coalesce(sum(jobs), 0) as bigint) from <include refid="recent_claims"/></sql>
 
   <sql id="candidate_columns">
     seq, <include refid="dev.agwp.server.queue.fair.FairMapper.key"/> as concurrency_key, priority, run_at,
@@ -85,7 +82,7 @@
   <!-- The case keeps the database from reading the backlog in job_claim_order. -->
   <select id="expiredClaims" resultType="dev.agwp.server.queue.fair.FairMapper$Expired" affectData="true" flushCache="true">
     select <include refid="candidate_columns"/>, lease_expires_at,
-           <include refid="count_recent_claims"><property name="key" value="job.concurrency_key"/></include> as recent_claims
+           (<include refid="count_recent_claims"/> and key_claims.concurrency_key = job.concurrency_key) as recent_claims
       from job
      where queue = #{queue.name}
        and state = 'claimed'
@@ -118,29 +115,31 @@
     page as materialized (
       select walked from walk where walked is not null
        union
-      select * from (select concurrency_key <include refid="parked_keys_after"/> and opens_at = 0
-                      order by concurrency_key
-                      limit #{maxKeys}) as open_keys
+      select concurrency_key
+        from (select concurrency_key <include refid="parked_keys_after"/> and opens_at = 0
+               order by concurrency_key
+               limit #{maxKeys}) as open_keys
        union
-      select * from (select concurrency_key <include refid="parked_keys_after"/> and opens_at between 1 and #{queue.nowMs}
-                      order by opens_at
-                      limit #{maxKeys}) as due_keys
+      select concurrency_key
+        from (select concurrency_key <include refid="parked_keys_after"/> and opens_at between 1 and #{queue.nowMs}
+               order by opens_at
+               limit #{maxKeys}) as due_keys
        order by 1
        limit #{maxKeys}
     )
     select walked as concurrency_key,
            coalesce((select seq
-                     <include refid="dev.agwp.server.queue.fair.ParkingMapper.first_of_key">
-                       <property name="queue" value="#{queue.name}"/>
-                       <property name="key" value="walked"/>
-                     </include>
+                       from job
+                      where job.queue = #{queue.name} and job.concurrency_key = walked
+                        and <include refid="dev.agwp.server.queue.fair.ParkingMapper.is_parked"/>
+                      order by priority desc, run_at, seq
                       limit 1),
                     (select seq
                        from job
                       where <include refid="waits"/> and <include refid="key"/> = walked
                       order by priority desc, run_at, seq
                       limit 1), 0) as next_seq,
-           <include refid="count_recent_claims"><property name="key" value="walked"/></include> as recent_claims
+           (<include refid="count_recent_claims"/> and key_claims.concurrency_key = walked) as recent_claims
       from page
      order by walked
   </select>

@@ -9,11 +9,6 @@
   <!-- Whether the queue in the column "name" has parked keys. -->
   <sql id="has_parked_keys">(select 1 from parked_key where parked_key.queue = name order by concurrency_key limit 1) is not null</sql>
 
-  <sql id="first_of_key">
-    from job where job.queue = ${queue} and job.concurrency_key = ${key} and <include refid="dev.agwp.server.queue.fair.ParkingMapper.is_parked"/>
-   order by priority desc, run_at, seq
-  </sql>
-
   <sql id="queues">
     select name, <include refid="dialect.now_ms"/> as now_ms, paused, coalesce(concurrency_limit_per_key, 1) as key_limit
       from queue
@@ -75,7 +70,8 @@
     insert into parked_key (queue, concurrency_key, opens_at)
     select #{queue.name}, wanted,
            coalesce((select min(claimed_at) + cast(#{queue.keyRatePeriodSeconds} as bigint) * 1000
-                       from <include refid="dev.agwp.server.queue.fair.FairMapper.recent_claims"><property name="key" value="wanted"/></include>), 0)
+                       from <include refid="dev.agwp.server.queue.fair.FairMapper.recent_claims"/>
+                        and key_claims.concurrency_key = wanted), 0)
       from <include refid="given_keys"/>
      where true
         on conflict (queue, concurrency_key) do update set opens_at = excluded.opens_at
@@ -94,15 +90,15 @@
      where queue = #{queue}
        and concurrency_key <include refid="dialect.is_among_names"/>
        and (select seq
-            <include refid="first_of_key">
-              <property name="queue" value="parked_key.queue"/>
-              <property name="key" value="parked_key.concurrency_key"/>
-            </include>
+              from job
+             where job.queue = parked_key.queue and job.concurrency_key = parked_key.concurrency_key and <include refid="is_parked"/>
+             order by priority desc, run_at, seq
              limit 1) is null
   </delete>
 
   <sql id="first_of_wanted_key">
-    <include refid="first_of_key"><property name="queue" value="#{queue}"/><property name="key" value="wanted"/></include>
+    from job where job.queue = #{queue} and job.concurrency_key = wanted and <include refid="is_parked"/>
+    order by priority desc, run_at, seq
     limit cast(#{jobsPerKey} as bigint)
   </sql>
 
