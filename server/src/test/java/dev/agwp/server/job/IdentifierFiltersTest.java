@@ -61,10 +61,10 @@ final class IdentifierFiltersTest {
     String original = api.aQueuedJob();
     api.cancel(original).ok();
     String copy = api.rerun(original).ok().get("job_id").asText();
-    database.change("""
+    database.insertJobs("""
         with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n <= %d)
-        insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at, payload)
-        select 'j' || n, 'q', 'queued', true, 0, n, 5, n, n, '{}' from numbers""".formatted(JobSearch.LOOKED_AT_MAX));
+        insert into job (job_id, queue, state, claimable, priority, run_at, max_attempts, created_at, updated_at)
+        select 'j' || n, 'q', 'queued', true, 0, n, 5, n, n from numbers""".formatted(JobSearch.LOOKED_AT_MAX));
 
     assertThat(listed(api, "queue=q&rerun_of=" + original)).containsExactly(copy);
     assertThat(listed(api, "is_rerun=true")).containsExactly(copy);

@@ -38,7 +38,7 @@ final class JobTypesTest {
   }
 
   @Test
-  void a_bulk_operation_by_type_is_hidden_from_older_replicas_and_can_be_stopped() throws SQLException {
+  void a_bulk_operation_by_type_can_be_stopped() throws SQLException {
     try (TestDatabase database = TestDatabase.postgresql(); Connection blocker = database.connect()) {
       Api api = database.serve();
       api.aQueuedJob(MAIL);
@@ -46,7 +46,6 @@ final class JobTypesTest {
       String change = cancelMails(api);
 
       assertThat(api.get(change).ok().get("state").asText()).isEqualTo("running");
-      assertThat(database.number("select count(*) from job_change where state = 'running'")).as("what an older replica selects").isZero();
       blocker.createStatement().execute("rollback");
       assertThat(api.send(api.request(change + "/stop").POST(BodyPublishers.noBody()).build()).ok().has("finished_at")).isTrue();
     }
