@@ -33,7 +33,7 @@ final class SequenceModel {
         check(endHalt(jobId, "skip"), "the skipped job did not halt the sequence");
         line.remove(jobId);
       }
-      default -> { }
+      default -> {}
     }
   }
 
