@@ -16,6 +16,7 @@ import picocli.CommandLine.Spec;
     description = "Upgrades the database's schema to this release, as serve does at start-up, and exits. Stop the old servers and back up the "
         + "database first: earlier releases cannot use the new schema. If the command is interrupted, run it again.",
     footer = {"", "Exit status: 0 success, 1 failure (run it again), 2 usage error."})
+@SuppressWarnings("NullAway.Init") // picocli sets the fields.
 public final class MigrateCommand implements Callable<Integer> {
   @Mixin
   private DatabaseOption db;
