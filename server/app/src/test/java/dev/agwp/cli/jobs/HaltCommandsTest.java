@@ -2,6 +2,7 @@ package dev.agwp.cli.jobs;
 
 import static dev.agwp.app.AgwpCommand.here;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
@@ -39,7 +40,7 @@ final class HaltCommandsTest {
     assertThat(here("jobs", "skip", unrelated, server).status()).isOne();
     assertThat(here("jobs", "skip", charge, "--db", database.url()).out()).startsWith("Skipped.");
 
-    assertThat(api.job(ship).has("waiting_for")).isFalse();
+    await().until(() -> !api.job(ship).has("waiting_for"));
     assertThat(here("queues", server).out()).doesNotContain("HALTED");
     assertThat(here("doctor", server).out()).contains("is reachable").doesNotContain("halt");
   }
