@@ -7310,7 +7310,6 @@ components:
         halted_sequences:
           type: integer
           format: int64
-          maximum: 4294967295
           x-protobuf-data-type: uint32
           description: How many sequences of the queue a dead or failed job halts. Absent if there are none. listJobs finds them by `halts_sequence`.
           x-protobuf-index: 30

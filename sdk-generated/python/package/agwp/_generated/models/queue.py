@@ -131,6 +131,6 @@ class Queue(Answer):
     no others.
 
     """
-    halted_sequences: Optional[Annotated[int, Field(strict=True, le=4294967295)]] = None
+    halted_sequences: Optional[Annotated[int, Field(strict=True)]] = None
     r"""How many sequences of the queue a dead or failed job halts. Absent if there are none. listJobs finds them by `halts_sequence`.
     """
