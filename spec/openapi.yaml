@@ -5008,7 +5008,7 @@ components:
           maximum: 1000
           description: |
             The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the
-            server is low on memory. Defaults to 1.
+            server is low on memory. Defaults to 1, but a request with a positive `max_jobs_ahead` and no `max_jobs` claims only ahead.
           x-server-default: 1
           x-protobuf-data-type: uint32
           x-protobuf-index: 5
@@ -5024,6 +5024,20 @@ components:
             commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
           x-made-by-client: true
           x-protobuf-index: 6
+        max_jobs_ahead:
+          type: integer
+          format: int32
+          minimum: 0
+          maximum: 1000
+          description: |
+            How many jobs to claim beyond `max_jobs`, 0 to 1000, for a worker that will start them later. A response has at most 1000 jobs.
+            Jobs are claimed ahead in claim order, up to the first job that must start immediately: one that would be on its last attempt, or
+            has a timeout, `start_by`, or a unique, sequence or concurrency key. No job is claimed ahead if any of the queues has limits or
+            concurrency keys, or once the call has begun to wait. A request without `max_jobs` does not wait. Defaults to 0.
+          x-server-default: 0
+          x-protobuf-data-type: uint32
+          x-protobuf-index: 7
+          x-since: 2.0.0
       example:
         queues: [validate]
         worker: w1
@@ -5038,7 +5052,7 @@ components:
       properties:
         jobs:
           type: array
-          description: The claimed jobs in claim order, at most `max_jobs`; empty when nothing was claimable.
+          description: The claimed jobs in claim order, at most `max_jobs` plus `max_jobs_ahead`; empty when nothing was claimable.
           items:
             $ref: '#/components/schemas/Job'
           x-protobuf-index: 1
@@ -6977,6 +6991,13 @@ components:
             $ref: '#/components/schemas/JobCompletion'
           x-protobuf-index: 1
           x-since: 1.3.0
+        omit_jobs:
+          type: boolean
+          description: |
+            If true, the result of an applied entry without `claim_next` is empty, which makes large batches faster. Defaults to false.
+          x-server-default: false
+          x-protobuf-index: 2
+          x-since: 2.0.0
       example:
         completions:
           - job_id: 019aeb3c-5a40-7c3e-9f0b-2f6b8f1d3c55
@@ -7067,12 +7088,12 @@ components:
     JobResult:
       type: object
       additionalProperties: true
-      description: The result of one batch entry, either a `job` or an `error`.
+      description: The result of one batch entry. The entry was applied unless the result has an `error`.
       properties:
         job:
           allOf:
             - $ref: '#/components/schemas/Job'
-          description: The state of the job after the call. Absent if the entry was rejected.
+          description: The state of the job after the call. Absent if the entry was rejected, and with `omit_jobs`.
           x-protobuf-index: 1
           x-since: 1.3.0
         error:

@@ -12,10 +12,12 @@ type ClaimJobRequest struct {
 	LeaseSeconds *int32 `json:"lease_seconds,omitempty"`
 	// Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
 	WaitSeconds *int32 `json:"wait_seconds,omitempty"`
-	// The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.
+	// The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1, but a request with a positive `max_jobs_ahead` and no `max_jobs` claims only ahead.
 	MaxJobs *int32 `json:"max_jobs,omitempty"`
 	// An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. A retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
 	RequestId *string `json:"request_id,omitempty"`
+	// How many jobs to claim beyond `max_jobs`, 0 to 1000, for a worker that will start them later. A response has at most 1000 jobs. Jobs are claimed ahead in claim order, up to the first job that must start immediately: one that would be on its last attempt, or has a timeout, `start_by`, or a unique, sequence or concurrency key. No job is claimed ahead if any of the queues has limits or concurrency keys, or once the call has begun to wait. A request without `max_jobs` does not wait. Defaults to 0.
+	MaxJobsAhead *int32 `json:"max_jobs_ahead,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -31,6 +33,7 @@ func (m ClaimJobRequest) plain() any {
 		WaitSeconds  *int32  `json:"wait_seconds,omitempty"`
 		MaxJobs      *int32  `json:"max_jobs,omitempty"`
 		RequestId    *string `json:"request_id,omitempty"`
+		MaxJobsAhead *int32  `json:"max_jobs_ahead,omitempty"`
 	}{
 		Queues:       eachPlain(m.Queues),
 		Worker:       m.Worker,
@@ -38,6 +41,7 @@ func (m ClaimJobRequest) plain() any {
 		WaitSeconds:  m.WaitSeconds,
 		MaxJobs:      m.MaxJobs,
 		RequestId:    m.RequestId,
+		MaxJobsAhead: m.MaxJobsAhead,
 	}
 }
 

@@ -4,7 +4,7 @@ package agwp
 
 // ClaimJobResponse: The result of a claim request.
 type ClaimJobResponse struct {
-	// The claimed jobs in claim order, at most `max_jobs`; empty when nothing was claimable.
+	// The claimed jobs in claim order, at most `max_jobs` plus `max_jobs_ahead`; empty when nothing was claimable.
 	Jobs []Job `json:"jobs"`
 	// True if the server checks every `fencing_token` that it receives. A server that omits this field may ignore the token.
 	FencingEnforced *bool `json:"fencing_enforced,omitempty"`

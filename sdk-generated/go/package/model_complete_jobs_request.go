@@ -6,6 +6,8 @@ package agwp
 type CompleteJobsRequest struct {
 	// The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
 	Completions []JobCompletion `json:"completions"`
+	// If true, the result of an applied entry without `claim_next` is empty, which makes large batches faster. Defaults to false.
+	OmitJobs *bool `json:"omit_jobs,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -16,8 +18,10 @@ func (m CompleteJobsRequest) MarshalJSON() ([]byte, error) {
 func (m CompleteJobsRequest) plain() any {
 	return struct {
 		Completions []any `json:"completions"`
+		OmitJobs    *bool `json:"omit_jobs,omitempty"`
 	}{
 		Completions: eachPlain(m.Completions),
+		OmitJobs:    m.OmitJobs,
 	}
 }
 

@@ -2,9 +2,9 @@
 
 package agwp
 
-// JobResult: The result of one batch entry, either a `job` or an `error`.
+// JobResult: The result of one batch entry. The entry was applied unless the result has an `error`.
 type JobResult struct {
-	// The state of the job after the call. Absent if the entry was rejected.
+	// The state of the job after the call. Absent if the entry was rejected, and with `omit_jobs`.
 	Job *Job `json:"job,omitempty"`
 	// The error, if the entry was rejected. A rejected entry changes nothing.
 	Error *Error `json:"error,omitempty"`

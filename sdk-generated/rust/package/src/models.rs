@@ -626,12 +626,15 @@ pub struct ClaimJobRequest {
     /// Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
     #[serde(rename = "wait_seconds", default, skip_serializing_if = "Option::is_none")]
     pub wait_seconds: Option<i32>,
-    /// The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.
+    /// The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1, but a request with a positive `max_jobs_ahead` and no `max_jobs` claims only ahead.
     #[serde(rename = "max_jobs", default, skip_serializing_if = "Option::is_none")]
     pub max_jobs: Option<i32>,
     /// An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. A retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
     #[serde(rename = "request_id", default, skip_serializing_if = "Option::is_none")]
     pub request_id: Option<String>,
+    /// How many jobs to claim beyond `max_jobs`, 0 to 1000, for a worker that will start them later. A response has at most 1000 jobs. Jobs are claimed ahead in claim order, up to the first job that must start immediately: one that would be on its last attempt, or has a timeout, `start_by`, or a unique, sequence or concurrency key. No job is claimed ahead if any of the queues has limits or concurrency keys, or once the call has begun to wait. A request without `max_jobs` does not wait. Defaults to 0.
+    #[serde(rename = "max_jobs_ahead", default, skip_serializing_if = "Option::is_none")]
+    pub max_jobs_ahead: Option<i32>,
 }
 
 impl ClaimJobRequest {
@@ -645,6 +648,7 @@ impl ClaimJobRequest {
             wait_seconds: None,
             max_jobs: None,
             request_id: None,
+            max_jobs_ahead: None,
         }
     }
 
@@ -662,7 +666,7 @@ impl ClaimJobRequest {
         self
     }
 
-    /// The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.
+    /// The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1, but a request with a positive `max_jobs_ahead` and no `max_jobs` claims only ahead.
     #[must_use]
     pub fn max_jobs(mut self, max_jobs: i32) -> Self {
         self.max_jobs = Some(max_jobs);
@@ -673,6 +677,13 @@ impl ClaimJobRequest {
     #[must_use]
     pub fn request_id(mut self, request_id: impl Into<String>) -> Self {
         self.request_id = Some(request_id.into());
+        self
+    }
+
+    /// How many jobs to claim beyond `max_jobs`, 0 to 1000, for a worker that will start them later. A response has at most 1000 jobs. Jobs are claimed ahead in claim order, up to the first job that must start immediately: one that would be on its last attempt, or has a timeout, `start_by`, or a unique, sequence or concurrency key. No job is claimed ahead if any of the queues has limits or concurrency keys, or once the call has begun to wait. A request without `max_jobs` does not wait. Defaults to 0.
+    #[must_use]
+    pub fn max_jobs_ahead(mut self, max_jobs_ahead: i32) -> Self {
+        self.max_jobs_ahead = Some(max_jobs_ahead);
         self
     }
 }
@@ -687,7 +698,7 @@ impl Message for ClaimJobRequest {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ClaimJobResponse {
-    /// The claimed jobs in claim order, at most `max_jobs`; empty when nothing was claimable.
+    /// The claimed jobs in claim order, at most `max_jobs` plus `max_jobs_ahead`; empty when nothing was claimable.
     #[serde(rename = "jobs")]
     pub jobs: Vec<Job>,
     /// True if the server checks every `fencing_token` that it receives. A server that omits this field may ignore the token.
@@ -851,13 +862,23 @@ pub struct CompleteJobsRequest {
     /// The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
     #[serde(rename = "completions")]
     pub completions: Vec<JobCompletion>,
+    /// If true, the result of an applied entry without `claim_next` is empty, which makes large batches faster. Defaults to false.
+    #[serde(rename = "omit_jobs", default, skip_serializing_if = "Option::is_none")]
+    pub omit_jobs: Option<bool>,
 }
 
 impl CompleteJobsRequest {
     /// Creates a value from its required fields: [`completions`](field@Self::completions).
     #[must_use]
     pub fn new(completions: impl IntoIterator<Item = JobCompletion>) -> Self {
-        Self { completions: completions.into_iter().collect::<Vec<_>>() }
+        Self { completions: completions.into_iter().collect::<Vec<_>>(), omit_jobs: None }
+    }
+
+    /// If true, the result of an applied entry without `claim_next` is empty, which makes large batches faster. Defaults to false.
+    #[must_use]
+    pub fn omit_jobs(mut self, omit_jobs: bool) -> Self {
+        self.omit_jobs = Some(omit_jobs);
+        self
     }
 }
 
@@ -2545,11 +2566,11 @@ impl Message for JobLog {
     fn name_calls(&mut self) {}
 }
 
-/// The result of one batch entry, either a `job` or an `error`.
+/// The result of one batch entry. The entry was applied unless the result has an `error`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct JobResult {
-    /// The state of the job after the call. Absent if the entry was rejected.
+    /// The state of the job after the call. Absent if the entry was rejected, and with `omit_jobs`.
     #[serde(rename = "job", default, skip_serializing_if = "Option::is_none")]
     pub job: Option<Box<Job>>,
     /// The error, if the entry was rejected. A rejected entry changes nothing.

@@ -109,6 +109,7 @@ export const SHAPES = {
         waitSeconds: {},
         maxJobs: {},
         requestId: { madeByClient: true, },
+        maxJobsAhead: {},
     },
     ClaimJobResponse: {
         jobs: { required: true, of: 'Job', list: true, },
@@ -131,6 +132,7 @@ export const SHAPES = {
     },
     CompleteJobsRequest: {
         completions: { required: true, of: 'JobCompletion', list: true, },
+        omitJobs: {},
     },
     CountJobsResponse: {
         groups: { required: true, of: 'JobGroup', list: true, },

@@ -1111,6 +1111,7 @@ class Operations:
         wait_seconds: Optional[int] = None,
         max_jobs: Optional[int] = None,
         request_id: Optional[str] = None,
+        max_jobs_ahead: Optional[int] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> agwp.ClaimJobResponse: ...
@@ -1151,12 +1152,17 @@ class Operations:
             lease_seconds: The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60.
             wait_seconds: Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
             max_jobs: The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the
-                server is low on memory. Defaults to 1.
+                server is low on memory. Defaults to 1, but a request with a positive `max_jobs_ahead` and no `max_jobs` claims only ahead.
 
             request_id: An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder
                 returns the same jobs while they are still held. A retry with `wait_seconds` 0 also ends the original call's wait.
                 Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call
                 commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
+
+            max_jobs_ahead: How many jobs to claim beyond `max_jobs`, 0 to 1000, for a worker that will start them later. A response has at most 1000 jobs.
+                Jobs are claimed ahead in claim order, up to the first job that must start immediately: one that would be on its last attempt, or
+                has a timeout, `start_by`, or a unique, sequence or concurrency key. No job is claimed ahead if any of the queues has limits or
+                concurrency keys, or once the call has begun to wait. A request without `max_jobs` does not wait. Defaults to 0.
 
             timeout: seconds to wait for each response, in addition to ``wait_seconds``. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
@@ -1295,6 +1301,7 @@ class Operations:
         self,
         *,
         completions: List[agwp.JobCompletion],
+        omit_jobs: Optional[bool] = None,
         timeout: Optional[float] = None,
         tries_max: Optional[int] = None,
     ) -> agwp.JobResults: ...
@@ -1320,6 +1327,8 @@ class Operations:
         Args:
             request: a request object, as an alternative to the fields below.
             completions: The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
+            omit_jobs: If true, the result of an applied entry without `claim_next` is empty, which makes large batches faster. Defaults to false.
+
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
 

@@ -112,6 +112,7 @@ exports.SHAPES = {
         waitSeconds: {},
         maxJobs: {},
         requestId: { madeByClient: true, },
+        maxJobsAhead: {},
     },
     ClaimJobResponse: {
         jobs: { required: true, of: 'Job', list: true, },
@@ -134,6 +135,7 @@ exports.SHAPES = {
     },
     CompleteJobsRequest: {
         completions: { required: true, of: 'JobCompletion', list: true, },
+        omitJobs: {},
     },
     CountJobsResponse: {
         groups: { required: true, of: 'JobGroup', list: true, },

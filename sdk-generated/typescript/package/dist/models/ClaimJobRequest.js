@@ -26,6 +26,7 @@ export function ClaimJobRequestFromJSONTyped(json, ignoreDiscriminator) {
         'waitSeconds': json['wait_seconds'] == null ? undefined : json['wait_seconds'],
         'maxJobs': json['max_jobs'] == null ? undefined : json['max_jobs'],
         'requestId': json['request_id'] == null ? undefined : json['request_id'],
+        'maxJobsAhead': json['max_jobs_ahead'] == null ? undefined : json['max_jobs_ahead'],
     };
 }
 export function ClaimJobRequestToJSON(json) {
@@ -42,5 +43,6 @@ export function ClaimJobRequestToJSONTyped(value, ignoreDiscriminator = false) {
         'wait_seconds': value['waitSeconds'],
         'max_jobs': value['maxJobs'],
         'request_id': value['requestId'],
+        'max_jobs_ahead': value['maxJobsAhead'],
     };
 }

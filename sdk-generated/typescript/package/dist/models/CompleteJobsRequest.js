@@ -20,6 +20,7 @@ export function CompleteJobsRequestFromJSONTyped(json, ignoreDiscriminator) {
     }
     return {
         'completions': (json['completions'].map(JobCompletionFromJSON)),
+        'omitJobs': json['omit_jobs'] == null ? undefined : json['omit_jobs'],
     };
 }
 export function CompleteJobsRequestToJSON(json) {
@@ -31,5 +32,6 @@ export function CompleteJobsRequestToJSONTyped(value, ignoreDiscriminator = fals
     }
     return {
         'completions': (value['completions'].map(JobCompletionToJSON)),
+        'omit_jobs': value['omitJobs'],
     };
 }

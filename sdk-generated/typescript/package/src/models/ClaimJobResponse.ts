@@ -19,7 +19,7 @@ import {
  */
 export interface ClaimJobResponse {
     /**
-     * The claimed jobs in claim order, at most `max_jobs`; empty when nothing was claimable.
+     * The claimed jobs in claim order, at most `max_jobs` plus `max_jobs_ahead`; empty when nothing was claimable.
      */
     jobs: Array<Job>;
     /**

@@ -22,6 +22,11 @@ export interface CompleteJobsRequest {
      * The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
      */
     completions: Array<JobCompletion>;
+    /**
+     * If true, the result of an applied entry without `claim_next` is empty, which makes large batches faster. Defaults to false.
+     *
+     */
+    omitJobs?: boolean;
 }
 
 /**
@@ -43,6 +48,7 @@ export function CompleteJobsRequestFromJSONTyped(json: any, ignoreDiscriminator:
     return {
 
         'completions': ((json['completions'] as Array<any>).map(JobCompletionFromJSON)),
+        'omitJobs': json['omit_jobs'] == null ? undefined : json['omit_jobs'],
     };
 }
 
@@ -58,5 +64,6 @@ export function CompleteJobsRequestToJSONTyped(value?: CompleteJobsRequest | nul
     return {
 
         'completions': ((value['completions'] as Array<any>).map(JobCompletionToJSON)),
+        'omit_jobs': value['omitJobs'],
     };
 }

@@ -26,7 +26,7 @@ class ClaimJobRequest(Message):
     """
     max_jobs: Optional[Annotated[int, Field(strict=True, ge=1, le=1000)]] = None
     r"""The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the
-    server is low on memory. Defaults to 1.
+    server is low on memory. Defaults to 1, but a request with a positive `max_jobs_ahead` and no `max_jobs` claims only ahead.
 
     """
     request_id: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]] = None
@@ -37,3 +37,10 @@ class ClaimJobRequest(Message):
 
     """
     _made_by_client = "request_id"
+    max_jobs_ahead: Optional[Annotated[int, Field(strict=True, ge=0, le=1000)]] = None
+    r"""How many jobs to claim beyond `max_jobs`, 0 to 1000, for a worker that will start them later. A response has at most 1000 jobs.
+    Jobs are claimed ahead in claim order, up to the first job that must start immediately: one that would be on its last attempt, or
+    has a timeout, `start_by`, or a unique, sequence or concurrency key. No job is claimed ahead if any of the queues has limits or
+    concurrency keys, or once the call has begun to wait. A request without `max_jobs` does not wait. Defaults to 0.
+
+    """

@@ -11,7 +11,7 @@ class ClaimJobResponse(Answer):
     """
 
     jobs: List[Job]
-    r"""The claimed jobs in claim order, at most `max_jobs`; empty when nothing was claimable.
+    r"""The claimed jobs in claim order, at most `max_jobs` plus `max_jobs_ahead`; empty when nothing was claimable.
     """
     fencing_enforced: Optional[StrictBool] = None
     r"""True if the server checks every `fencing_token` that it receives. A server that omits this field may ignore the

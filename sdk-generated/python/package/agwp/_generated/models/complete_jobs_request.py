@@ -13,3 +13,7 @@ class CompleteJobsRequest(Message):
     completions: Annotated[List[JobCompletion], Field(min_length=1, max_length=1000)]
     r"""The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
     """
+    omit_jobs: Optional[StrictBool] = None
+    r"""If true, the result of an applied entry without `claim_next` is empty, which makes large batches faster. Defaults to false.
+
+    """

@@ -27,7 +27,7 @@ export interface ClaimJobRequest {
     waitSeconds?: number;
     /**
      * The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the
-     * server is low on memory. Defaults to 1.
+     * server is low on memory. Defaults to 1, but a request with a positive `max_jobs_ahead` and no `max_jobs` claims only ahead.
      *
      */
     maxJobs?: number;
@@ -39,6 +39,14 @@ export interface ClaimJobRequest {
      *
      */
     requestId?: string;
+    /**
+     * How many jobs to claim beyond `max_jobs`, 0 to 1000, for a worker that will start them later. A response has at most 1000 jobs.
+     * Jobs are claimed ahead in claim order, up to the first job that must start immediately: one that would be on its last attempt, or
+     * has a timeout, `start_by`, or a unique, sequence or concurrency key. No job is claimed ahead if any of the queues has limits or
+     * concurrency keys, or once the call has begun to wait. A request without `max_jobs` does not wait. Defaults to 0.
+     *
+     */
+    maxJobsAhead?: number;
 }
 /**
  * Check if a given object implements the ClaimJobRequest interface.

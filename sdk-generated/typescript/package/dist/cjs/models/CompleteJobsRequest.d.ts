@@ -11,6 +11,11 @@ export interface CompleteJobsRequest {
      * The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
      */
     completions: Array<JobCompletion>;
+    /**
+     * If true, the result of an applied entry without `claim_next` is empty, which makes large batches faster. Defaults to false.
+     *
+     */
+    omitJobs?: boolean;
 }
 /**
  * Check if a given object implements the CompleteJobsRequest interface.

@@ -27,6 +27,7 @@ function CompleteJobsRequestFromJSONTyped(json, ignoreDiscriminator) {
     }
     return {
         'completions': (json['completions'].map(JobCompletion_js_1.JobCompletionFromJSON)),
+        'omitJobs': json['omit_jobs'] == null ? undefined : json['omit_jobs'],
     };
 }
 function CompleteJobsRequestToJSON(json) {
@@ -38,5 +39,6 @@ function CompleteJobsRequestToJSONTyped(value, ignoreDiscriminator = false) {
     }
     return {
         'completions': (value['completions'].map(JobCompletion_js_1.JobCompletionToJSON)),
+        'omit_jobs': value['omitJobs'],
     };
 }

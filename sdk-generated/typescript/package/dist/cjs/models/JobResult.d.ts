@@ -2,13 +2,13 @@
 
 import type { Job } from './Job.js';
 /**
- * The result of one batch entry, either a `job` or an `error`.
+ * The result of one batch entry. The entry was applied unless the result has an `error`.
  * @export
  * @interface JobResult
  */
 export interface JobResult {
     /**
-     * The state of the job after the call. Absent if the entry was rejected.
+     * The state of the job after the call. Absent if the entry was rejected, and with `omit_jobs`.
      */
     job?: Job;
     /**

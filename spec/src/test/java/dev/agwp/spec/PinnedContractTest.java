@@ -32,7 +32,7 @@ final class PinnedContractTest {
             "on_dependency_failure", "retry_jitter_percent", "timeout_seconds", "subject", "request_id", "sequence_key", "sequence_mode",
             "sequence_version", "max_delay_seconds", "start_by", "delay_seconds", "type", "halt_on_failure");
     assertThat(numbers("ClaimJobRequest"))
-        .containsExactly("queues", "worker", "lease_seconds", "wait_seconds", "max_jobs", "request_id");
+        .containsExactly("queues", "worker", "lease_seconds", "wait_seconds", "max_jobs", "request_id", "max_jobs_ahead");
     assertThat(numbers("ClaimJobResponse")).containsExactly("jobs", "fencing_enforced");
     assertThat(numbers("HeartbeatJobRequest"))
         .containsExactly("worker", "lease_seconds", "progress", "status_message", "fencing_token", "omit_payload");
@@ -62,7 +62,7 @@ final class PinnedContractTest {
     assertThat(numbers("ClaimNext")).containsExactly("queues", "lease_seconds", "request_id");
     assertThat(numbers("HeartbeatJobsRequest")).containsExactly("heartbeats");
     assertThat(numbers("JobHeartbeat")).containsExactly("job_id", "heartbeat");
-    assertThat(numbers("CompleteJobsRequest")).containsExactly("completions");
+    assertThat(numbers("CompleteJobsRequest")).containsExactly("completions", "omit_jobs");
     assertThat(numbers("JobCompletion")).containsExactly("job_id", "completion");
     assertThat(numbers("FailJobsRequest")).containsExactly("failures");
     assertThat(numbers("JobFailure")).containsExactly("job_id", "failure");

@@ -47,11 +47,11 @@ public final class CompleteJob {
     return ManyCalls.toJob(context.caller(), execute(context, List.of(completion(context, jobId, request))).get(0));
   }
 
-  JobResults all(RequestContext context, List<JobCompletion> requests) {
+  JobResults all(RequestContext context, List<JobCompletion> requests, boolean omitJobs) {
     List<Completion> completions = ManyCalls.of("completions", "completion", requests,
         each -> completion(context, each.getJobId(), each.getCompletion()));
     refuseAllForOne(context, completions);
-    return ManyCalls.toMessage(context.caller(), execute(context, completions));
+    return ManyCalls.toMessage(context.caller(), execute(context, completions), index -> omitJobs && completions.get(index).next() == null);
   }
 
   private List<WriteResult> execute(RequestContext context, List<Completion> completions) {

@@ -86,7 +86,7 @@ public final class JobResource implements JobsApi {
 
   @Override
   public JobResults completeJobs(RequestContext context, CompleteJobsRequest message) {
-    return operations.complete().all(context, message.getCompletions());
+    return operations.complete().all(context, message.getCompletions(), Boolean.TRUE.equals(message.getOmitJobs()));
   }
 
   @Override

@@ -17,6 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /** Converts requests to holder calls, and their results to responses. */
 final class ManyCalls {
@@ -54,9 +56,14 @@ final class ManyCalls {
   }
 
   static JobResults toMessage(Caller caller, List<WriteResult> results) {
-    return new JobResults().results(results.stream().map(result -> result instanceof Rejected rejected
+    return toMessage(caller, results, index -> false);
+  }
+
+  /** @param omitsJob whether the result at an index is empty if its call was applied */
+  static JobResults toMessage(Caller caller, List<WriteResult> results, IntPredicate omitsJob) {
+    return new JobResults().results(IntStream.range(0, results.size()).mapToObj(index -> results.get(index) instanceof Rejected rejected
         ? new JobResult().error(Problems.error(rejected.error()))
-        : new JobResult().job(toJob(caller, result))).toList());
+        : new JobResult().job(omitsJob.test(index) ? null : toJob(caller, results.get(index)))).toList());
   }
 
   /** Returns the call's job with its {@code next_job}, or throws the call's error. */

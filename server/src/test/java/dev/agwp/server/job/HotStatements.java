@@ -36,7 +36,7 @@ public final class HotStatements {
 
   /** The rows for a claim of {@code local|worker}; which queues it is from, another parameter says. */
   public static List<Claiming> claimOf(String worker, int maxJobs) {
-    return List.of(new Claiming(List.of(), new Holder("local", worker), 60, maxJobs, "request", "request", TestRequests.memory()));
+    return List.of(new Claiming(List.of(), new Holder("local", worker), 60, maxJobs, 0, "request", "request", TestRequests.memory()));
   }
 
   /** The parameters by the name of the statement, for jobs called {@code j1}, {@code j2} and so on, on the queues q0 and q1. */

@@ -71,6 +71,26 @@ final class ManyCallsTest {
   }
 
   @EveryDatabase
+  void omit_jobs_leaves_only_errors_and_entries_with_claim_next(TestDatabase database) {
+    Api api = database.serve();
+    String plain = api.aClaimedJob("w");
+    String chained = api.aClaimedJob("w");
+    String next = api.aQueuedJob();
+    String entry = "{\"job_id\": \"%s\", \"completion\": {" + TOKEN + ", \"outcome\": \"passed\"%s}}";
+    String request = "{\"omit_jobs\": true, \"completions\": [" + String.join(", ", entry.formatted(plain, ""), entry.formatted("no-such-job", ""),
+        entry.formatted(chained, ", \"claim_next\": {\"queues\": [\"q\"], \"request_id\": \"r\"}")) + "]}";
+
+    for (String delivery : List.of("first", "retried")) {
+      JsonNode results = api.post("/v1/jobs/complete", request).ok().get("results");
+
+      assertThat(results.get(0)).as(delivery).hasToString("{}");
+      assertThat(results.at("/1/error/reason").asText()).isEqualTo("unknown_job");
+      assertThat(results.at("/2/job/next_job/job_id").asText()).isEqualTo(next);
+    }
+    assertThat(api.job(plain).get("state").asText()).isEqualTo("succeeded");
+  }
+
+  @EveryDatabase
   void attempts_given_up_together_can_be_claimed_again(TestDatabase database) {
     Api api = database.serve();
     List<String> jobs = claimed(api, 3);

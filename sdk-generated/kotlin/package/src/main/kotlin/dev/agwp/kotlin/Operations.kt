@@ -494,16 +494,17 @@ open class Operations internal constructor(internal val transport: Transport) {
    * @param worker The worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Concurrent workers with the same principal need different labels.
    * @param leaseSeconds The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60.
    * @param waitSeconds Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
-   * @param maxJobs The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.
+   * @param maxJobs The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1, but a request with a positive `max_jobs_ahead` and no `max_jobs` claims only ahead.
    * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. A retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
+   * @param maxJobsAhead How many jobs to claim beyond `max_jobs`, 0 to 1000, for a worker that will start them later. A response has at most 1000 jobs. Jobs are claimed ahead in claim order, up to the first job that must start immediately: one that would be on its last attempt, or has a timeout, `start_by`, or a unique, sequence or concurrency key. No job is claimed ahead if any of the queues has limits or concurrency keys, or once the call has begun to wait. A request without `max_jobs` does not wait. Defaults to 0.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
    * - `permission_denied`:
    * - `invalid_argument`:
    */
-  suspend fun claimJob(queues: kotlin.collections.List<kotlin.String>, worker: kotlin.String, leaseSeconds: kotlin.Int? = null, waitSeconds: kotlin.Int? = null, maxJobs: kotlin.Int? = null, requestId: kotlin.String? = null, ): ClaimJobResponse =
-    claimJob(ClaimJobRequest(queues = queues, worker = worker, leaseSeconds = leaseSeconds, waitSeconds = waitSeconds, maxJobs = maxJobs, requestId = requestId, ))
+  suspend fun claimJob(queues: kotlin.collections.List<kotlin.String>, worker: kotlin.String, leaseSeconds: kotlin.Int? = null, waitSeconds: kotlin.Int? = null, maxJobs: kotlin.Int? = null, requestId: kotlin.String? = null, maxJobsAhead: kotlin.Int? = null, ): ClaimJobResponse =
+    claimJob(ClaimJobRequest(queues = queues, worker = worker, leaseSeconds = leaseSeconds, waitSeconds = waitSeconds, maxJobs = maxJobs, requestId = requestId, maxJobsAhead = maxJobsAhead, ))
 
   /** Claim jobs for a worker, using a request object. */
   suspend fun claimJob(request: ClaimJobRequest): ClaimJobResponse =
@@ -558,6 +559,7 @@ open class Operations internal constructor(internal val transport: Transport) {
    * If the response is lost, the request is retried only if it sets `completions.completion.fencing_token`.
    *
    * @param completions The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
+   * @param omitJobs If true, the result of an applied entry without `claim_next` is empty, which makes large batches faster. Defaults to false.
    * @throws NoAnswerException when no response arrived; the request may have taken effect
    * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
    * - `unauthenticated`:
@@ -565,8 +567,8 @@ open class Operations internal constructor(internal val transport: Transport) {
    * - `invalid_argument`:
    * - `payload_too_large`:
    */
-  suspend fun completeJobs(completions: kotlin.collections.List<JobCompletion>, ): JobResults =
-    completeJobs(CompleteJobsRequest(completions = completions, ))
+  suspend fun completeJobs(completions: kotlin.collections.List<JobCompletion>, omitJobs: kotlin.Boolean? = null, ): JobResults =
+    completeJobs(CompleteJobsRequest(completions = completions, omitJobs = omitJobs, ))
 
   /** Complete up to 1000 jobs, using a request object. */
   suspend fun completeJobs(request: CompleteJobsRequest): JobResults =

@@ -1,5 +1,7 @@
 package dev.agwp.server.job.claim;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.agwp.server.caller.Caller;
 import dev.agwp.server.job.store.Claiming;
 import dev.agwp.server.job.store.Holder;
@@ -39,12 +41,14 @@ public final class ClaimJob {
   public CompletionStage<ClaimJobResponse> run(RequestContext context, ClaimJobRequest request) {
     Caller caller = context.caller();
     caller.checkQueues("queues", request.getQueues());
+    int ahead = requireNonNullElse(request.getMaxJobsAhead(), 0);
+    boolean onlyAhead = ahead > 0 && request.getMaxJobs() == null;
     Claiming claim = Claiming.of(Holder.of(caller, request.getWorker()), request.getQueues(), request.getLeaseSeconds(),
-        request.getMaxJobs(), request.getRequestId(), caller.requestId(), context.memory());
+        onlyAhead ? Integer.valueOf(0) : request.getMaxJobs(), request.getRequestId(), caller.requestId(), context.memory()).withJobsAhead(ahead);
     contacts.claimed(claim.holder(), claim.queues());
     int waitSeconds = request.getWaitSeconds() == null ? WAIT_SECONDS_DEFAULT : request.getWaitSeconds();
-    if (waitSeconds == 0) {
-      boolean withdraws = request.getWaitSeconds() != null && claim.requestId() != null;
+    if (waitSeconds == 0 || onlyAhead) {
+      boolean withdraws = !onlyAhead && request.getWaitSeconds() != null && claim.requestId() != null;
       return CompletableFuture.completedFuture(response(caller, claimNow(context.deadline(), claim, withdraws)));
     }
     CompletionStage<List<JobRow>> poll = waiters.claimOrWait(context, claim, waitSeconds, this::attempt);

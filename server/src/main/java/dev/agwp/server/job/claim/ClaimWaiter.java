@@ -13,7 +13,7 @@ import java.util.List;
 /** One claim that waits. Its tries never overlap, so it cannot take jobs twice. */
 final class ClaimWaiter extends Waiter<List<JobRow>> {
   private final Deadline deadline;
-  private final Claiming wanted;
+  private volatile Claiming wanted;
   private final Claims claims;
   private boolean trying;
   private boolean tryAgain;
@@ -74,6 +74,8 @@ final class ClaimWaiter extends Waiter<List<JobRow>> {
     for (int i = 0; i < batch.size(); i++) {
       ClaimWaiter waiter = batch.get(i);
       WriteResult result = results.get(i);
+      // The queues had no backlog, so the next jobs are shared among all waiting workers.
+      waiter.wanted = waiter.wanted.withJobsAhead(0);
       if (result instanceof Rejected rejected) {
         waiter.answer().completeExceptionally(rejected.error());
       } else if (!result.jobs().isEmpty()) {

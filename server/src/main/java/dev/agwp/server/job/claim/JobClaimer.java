@@ -12,6 +12,7 @@ import dev.agwp.server.job.write.Claimer;
 import dev.agwp.server.job.write.JobWrites;
 import dev.agwp.server.queue.LimitedQueues;
 import dev.agwp.server.storage.Transaction;
+import jakarta.annotation.Nullable;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -32,14 +33,20 @@ public final class JobClaimer implements Claimer {
     this.bookmarks = bookmarks;
   }
 
-  private record Group(List<String> queues, int maxJobs) {}
+  /** @param claimsAhead the group's only request if that claims ahead, and otherwise null */
+  private record Group(List<String> queues, int maxJobs, @Nullable PendingClaim claimsAhead) {
+    static Group of(PendingClaim claim) {
+      Claiming request = claim.request();
+      return new Group(request.queues(), request.maxJobsNow(), request.maxJobsAhead() > 0 ? claim : null);
+    }
+  }
 
   @Override
   public List<List<JobRow>> claim(Transaction tx, List<Claiming> requests) {
     List<PendingClaim> claims = requests.stream().map(PendingClaim::new).toList();
     addHeldJobs(tx, claims.stream().filter(claim -> claim.request().requestId() != null).toList());
     Map<Group, List<PendingClaim>> groups = claims.stream().filter(PendingClaim::isEmpty)
-        .collect(groupingBy(claim -> new Group(claim.request().queues(), claim.request().maxJobsNow()), LinkedHashMap::new, toList()));
+        .collect(groupingBy(Group::of, LinkedHashMap::new, toList()));
     if (!groups.isEmpty()) {
       writes.due().settleBeforeClaim(tx);
     }
@@ -84,6 +91,9 @@ public final class JobClaimer implements Claimer {
         claimUnlimited(tx, group, claims);
         return;
       }
+      if (group.maxJobs() == 0) {
+        return;
+      }
       List<String> queues = group.queues().stream().filter(queue -> !skipped.contains(queue)).toList();
       if (queues.isEmpty() || !new LimitedClaim(tx, writes, limited, queues, group.maxJobs()).fill(claims)) {
         skipped.addAll(queues);
@@ -94,17 +104,32 @@ public final class JobClaimer implements Claimer {
   private void claimUnlimited(Transaction tx, Group group, List<PendingClaim> claims) {
     ClaimMapper mapper = ClaimMapper.of(tx);
     List<Claiming> requests = PendingClaim.requests(claims);
-    int total = claims.size() * group.maxJobs();
     Map<String, List<Stretch>> stretches = bookmarks.stretches(group.queues());
+    int maxJobs = group.claimsAhead() == null ? group.maxJobs() : maxJobsWithThoseAhead(mapper, requests.get(0), stretches == null);
+    if (maxJobs == 0) {
+      return;
+    }
+    int total = claims.size() * maxJobs;
     List<JobRow> jobs;
     if (stretches != null) {
-      jobs = mapper.claimFromBookmarks(stretches, requests, group.maxJobs(), total);
+      jobs = mapper.claimFromBookmarks(stretches, requests, maxJobs, total);
     } else if (group.queues().size() == 1) {
-      jobs = mapper.claim(group.queues().get(0), requests, group.maxJobs(), total);
+      jobs = mapper.claim(group.queues().get(0), requests, maxJobs, total);
     } else {
-      jobs = mapper.claimFromAny(group.queues(), requests, group.maxJobs(), total);
+      jobs = mapper.claimFromAny(group.queues(), requests, maxJobs, total);
     }
     bookmarks.claimed(group.queues(), jobs);
     PendingClaim.distribute(tx, writes, claims, jobs.stream().sorted(JobRow.CLAIM_ORDER).toList());
+  }
+
+  /**
+   * The claim statement stops at a job that must not wait, but locks all its candidates. Counting first keeps it from locking 1,000 jobs to claim one.
+   *
+   * @param counts false while bookmarks are in use, because counting would read the dead index entries that they skip
+   */
+  private static int maxJobsWithThoseAhead(ClaimMapper mapper, Claiming request, boolean counts) {
+    int room = request.memory().roomForRows(request.maxJobsInAll());
+    Integer mayWait = counts ? mapper.countJobsThatMayWait(request.queues(), room) : null;
+    return mayWait == null ? room : Math.max(request.maxJobsNow(), mayWait);
   }
 }

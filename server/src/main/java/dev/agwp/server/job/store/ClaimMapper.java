@@ -25,6 +25,10 @@ public interface ClaimMapper {
   List<JobRow> claim(
       @Param("queue") String queue, @Param("rows") List<Claiming> requests, @Param("maxJobs") int maxJobs, @Param("jobsMax") int jobsMax);
 
+  /** Returns the fewest jobs that precede one that must not wait in any of the queues, or null if each queue's first {@code jobsMax} may wait. */
+  @Nullable
+  Integer countJobsThatMayWait(@Param("queues") List<String> queues, @Param("jobsMax") int jobsMax);
+
   /** As {@link #claim}, from several queues. */
   List<JobRow> claimFromAny(@Param("queues") List<String> queues, @Param("rows") List<Claiming> requests, @Param("maxJobs") int maxJobs,
       @Param("jobsMax") int jobsMax);

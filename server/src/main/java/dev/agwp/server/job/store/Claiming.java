@@ -10,15 +10,18 @@ import java.util.List;
 /**
  * What {@link ClaimMapper#claim} gives to one request.
  *
+ * @param maxJobs how many jobs the worker can start immediately
+ * @param maxJobsAhead how many further jobs may wait in the worker
  * @param requestId null when the request has none
  * @param httpRequestId the X-Request-Id of the call, for the audit log
  * @param memory of the request, whose response will contain the jobs
  */
 public record Claiming(
-    @JsonIgnore List<String> queues, Holder holder, int leaseSeconds, @JsonIgnore int maxJobs, String requestId, @JsonIgnore String httpRequestId,
-    @JsonIgnore RequestMemory memory) implements JobCall {
+    @JsonIgnore List<String> queues, Holder holder, int leaseSeconds, @JsonIgnore int maxJobs, @JsonIgnore int maxJobsAhead, String requestId,
+    @JsonIgnore String httpRequestId, @JsonIgnore RequestMemory memory) implements JobCall {
   public static final int LEASE_SECONDS_DEFAULT = 60;
   private static final int MAX_JOBS_DEFAULT = 1;
+  private static final int JOBS_PER_RESPONSE = 1_000;
   private static final long PAYLOAD_BYTES_MAX = 8 * 1024 * 1024;
 
   public static Claiming of(
@@ -28,6 +31,7 @@ public record Claiming(
         holder,
         leaseSeconds == null ? LEASE_SECONDS_DEFAULT : leaseSeconds,
         maxJobs == null ? MAX_JOBS_DEFAULT : maxJobs,
+        0,
         requestId,
         httpRequestId,
         memory);
@@ -46,6 +50,16 @@ public record Claiming(
   @Override
   public Object subject() {
     return Arrays.asList(holder, requestId);
+  }
+
+  /** Returns this request with up to that many jobs ahead. */
+  public Claiming withJobsAhead(int jobs) {
+    int ahead = Math.min(jobs, JOBS_PER_RESPONSE - maxJobs);
+    return new Claiming(queues, holder, leaseSeconds, maxJobs, ahead, requestId, httpRequestId, memory);
+  }
+
+  public int maxJobsInAll() {
+    return maxJobs + maxJobsAhead;
   }
 
   /** Returns {@code maxJobs}, or fewer while the server is low on memory. */

@@ -125,7 +125,7 @@ public final class BatchWriter {
 
   private static int weight(JobCall call) {
     if (call instanceof Claiming claim) {
-      return Math.max(WEIGHT_OF_CLAIM, claim.maxJobs() / CLAIMED_JOBS_PER_WEIGHT);
+      return Math.max(WEIGHT_OF_CLAIM, claim.maxJobsInAll() / CLAIMED_JOBS_PER_WEIGHT);
     }
     boolean claimsNext = call instanceof OfHolder ofHolder && ofHolder.next() != null;
     return Math.max(claimsNext ? WEIGHT_OF_CLAIM : 1, call.bytes() / BYTES_PER_WEIGHT);
@@ -144,7 +144,7 @@ public final class BatchWriter {
     private final AtomicInteger jobs = new AtomicInteger();
 
     List<WriteResult> apply(Deadline deadline, List<JobCall> submitted) {
-      int load = submitted.stream().mapToInt(call -> call instanceof Claiming claim ? claim.maxJobs() : 1).sum();
+      int load = submitted.stream().mapToInt(call -> call instanceof Claiming claim ? claim.maxJobsInAll() : 1).sum();
       jobs.addAndGet(load);
       try {
         return calls.apply(deadline, submitted);

@@ -10,8 +10,8 @@
   <select id="claim" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
     candidate as materialized (
-      select candidate_seq, priority, run_at, bytes
-        from (select seq as candidate_seq, priority, run_at, <include refid="dev.agwp.server.job.store.JobMapper.payload_bytes"/> as bytes
+      select candidate_seq, priority, run_at, bytes, stops
+        from (select <include refid="candidate_columns"/>
                 from job
                where <include refid="is_of_open_queue"/>
                  and claimable
@@ -22,6 +22,36 @@
     given as materialized (select <include refid="dialect.json"/> as requests),
     <include refid="claim_candidates"/>
     returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
+  </select>
+
+  <!-- "stops" is 1 for a job that ends the claiming ahead. A request that claims ahead has a statement of its own. -->
+  <sql id="candidate_columns">
+    seq as candidate_seq, priority, run_at, <include refid="dev.agwp.server.job.store.JobMapper.payload_bytes"/> as bytes,
+    case when #{rows[0].maxJobsAhead} &gt; 0 and <include refid="must_not_wait"/> then 1 else 0 end as stops
+  </sql>
+
+  <!-- Whether waiting in a worker could kill the job, use up its time or occupy its key. Options are read only while some job has a deadline. -->
+  <sql id="must_not_wait">
+    (attempts_used + 1 &gt;= max_attempts or timeout_seconds is not null or unique_key is not null or concurrency_key is not null or in_sequence
+     or (select min(start_by) from job_deadline) is not null
+        and <include refid="dev.agwp.server.job.store.JobMapper.options"/>->'submission'->>'start_by' is not null)
+  </sql>
+
+  <!-- Locks nothing, and stops reading a queue at the first job that must not wait. -->
+  <select id="countJobsThatMayWait" resultType="java.lang.Integer">
+    select cast(min(position) - 1 as integer)
+      from (<foreach collection="queues" item="queue" separator=" union all ">
+              select (select position
+                        from (select row_number() over (order by priority desc, run_at, seq rows unbounded preceding) as position,
+                                     <include refid="must_not_wait"/> as stops
+                                from job
+                               where <include refid="is_of_open_queue"/>
+                                 and claimable
+                               order by priority desc, run_at, seq
+                               limit cast(#{jobsMax} as bigint)) as head
+                       where stops
+                       limit 1) as position
+            </foreach>) as first_stops
   </select>
 
   <!--
@@ -37,6 +67,7 @@
         from <include refid="numbered_candidates"/>
        where position &lt;= #{jobsMax}
          and (bytes_until &lt;= cast(#{rows[0].payloadBytesMax} as bigint) or (position - 1) % #{maxJobs} = 0)
+         and (stops_until = 0 or position &lt;= #{rows[0].maxJobs})
     )
     <include refid="claim_picked"/>
   </sql>
@@ -55,7 +86,8 @@
   </sql>
 
   <sql id="numbered_candidates">
-    (select candidate_seq, row_number() over claim_order as position, sum(bytes) over claim_order as bytes_until
+    (select candidate_seq, row_number() over claim_order as position, sum(bytes) over claim_order as bytes_until,
+            sum(stops) over claim_order as stops_until
        from candidate
      window claim_order as (order by priority desc, run_at, candidate_seq)) as in_order
   </sql>
@@ -105,8 +137,8 @@
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
     candidate as materialized (
       <foreach collection="queues" item="queue" separator=" union all ">
-        select candidate_seq, priority, run_at, bytes
-          from (select seq as candidate_seq, priority, run_at, <include refid="dev.agwp.server.job.store.JobMapper.payload_bytes"/> as bytes
+        select candidate_seq, priority, run_at, bytes, stops
+          from (select <include refid="candidate_columns"/>
                   from job
                  where <include refid="is_of_open_queue"/>
                    and claimable
@@ -141,9 +173,9 @@
     with clock as materialized (select <include refid="dialect.now_ms"/> as now_ms),
     candidate as materialized (
       <foreach collection="byQueue" index="queue" item="stretches" separator=" union all ">
-        (select candidate_seq, priority, run_at, bytes
+        (select candidate_seq, priority, run_at, bytes, stops
            from <include refid="stretches"/>,
-                lateral (select seq as candidate_seq, priority, run_at, <include refid="dev.agwp.server.job.store.JobMapper.payload_bytes"/> as bytes
+                lateral (select <include refid="candidate_columns"/>
                            from job
                           where <include refid="is_of_open_queue"/>
                             and claimable
@@ -280,7 +312,7 @@
     one read must not go before those.
   -->
   <sql id="within_limits">
-    select candidate_seq, priority, run_at, bytes
+    select candidate_seq, priority, run_at, bytes, 0 as stops
       from (
         select of_queues.*,
                fits = 1 and place &lt;= rate_left and (is_new = 0 or place_of_new &lt;= claims_left) as is_within,

@@ -71,7 +71,11 @@ final class ServerDefaultsTest {
     JsonNode next = api.call("complete", jobId, "w", "\"claim_next\": {\"queues\": [\"q\"]}").ok().get("next_job");
     ObjectNode failed = api.call("fail", next.get("job_id").asText(), "w").ok();
     boolean later = millis(failed, "updated_at", "run_at") > 0;
+    JsonNode completed = api.post("/v1/jobs/complete", "{\"completions\": [{\"job_id\": \"" + jobId
+        + "\", \"completion\": {\"worker\": \"w\", \"fencing_token\": 1, \"outcome\": \"passed\"}}]}").ok().at("/results/0");
     return Map.ofEntries(
+        Map.entry("CompleteJobsRequest.omit_jobs", String.valueOf(!completed.has("job"))),
+        Map.entry("ClaimJobRequest.max_jobs_ahead", String.valueOf(claimed.size() - 1)),
         Map.entry("EnqueueJobRequest.priority", job.get("priority").asText()),
         Map.entry("EnqueueJobRequest.max_attempts", job.get("max_attempts").asText()),
         Map.entry("EnqueueJobRequest.run_at", job.get("run_at").equals(job.get("created_at")) ? "now" : job.get("run_at").asText()),

@@ -35,8 +35,9 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param worker The worker label, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`. Concurrent workers with the same principal need different labels.
  * @param leaseSeconds The lease duration in seconds, 1 to 86400. Heartbeats extend the lease. Defaults to 60.
  * @param waitSeconds Seconds to wait for a job when none is claimable, 0 to 60. Defaults to 0, which does not wait.
- * @param maxJobs The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.
+ * @param maxJobs The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1, but a request with a positive `max_jobs_ahead` and no `max_jobs` claims only ahead.
  * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. A retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.
+ * @param maxJobsAhead How many jobs to claim beyond `max_jobs`, 0 to 1000, for a worker that will start them later. A response has at most 1000 jobs. Jobs are claimed ahead in claim order, up to the first job that must start immediately: one that would be on its last attempt, or has a timeout, `start_by`, or a unique, sequence or concurrency key. No job is claimed ahead if any of the queues has limits or concurrency keys, or once the call has begun to wait. A request without `max_jobs` does not wait. Defaults to 0.
  */
 
 
@@ -62,7 +63,7 @@ data class ClaimJobRequest (
     @get:JsonProperty("wait_seconds")
     val waitSeconds: kotlin.Int? = null,
 
-    /* The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1.  */
+    /* The maximum number of jobs to claim, 1 to 1000. Fewer are returned once their payloads total 8 MiB, or if the server is low on memory. Defaults to 1, but a request with a positive `max_jobs_ahead` and no `max_jobs` claims only ahead.  */
     @param:JsonProperty("max_jobs")
     @get:JsonProperty("max_jobs")
     val maxJobs: kotlin.Int? = null,
@@ -70,7 +71,12 @@ data class ClaimJobRequest (
     /* An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. Use a new ID for each new claim. A retry by the same holder returns the same jobs while they are still held. A retry with `wait_seconds` 0 also ends the original call's wait. Send one when you abandon a long poll, because a proxy can hide the disconnect. A retry that arrives before the original call commits may return no jobs; the original call's jobs then stay claimed until their leases expire.  */
     @param:JsonProperty("request_id")
     @get:JsonProperty("request_id")
-    val requestId: kotlin.String? = null
+    val requestId: kotlin.String? = null,
+
+    /* How many jobs to claim beyond `max_jobs`, 0 to 1000, for a worker that will start them later. A response has at most 1000 jobs. Jobs are claimed ahead in claim order, up to the first job that must start immediately: one that would be on its last attempt, or has a timeout, `start_by`, or a unique, sequence or concurrency key. No job is claimed ahead if any of the queues has limits or concurrency keys, or once the call has begun to wait. A request without `max_jobs` does not wait. Defaults to 0.  */
+    @param:JsonProperty("max_jobs_ahead")
+    @get:JsonProperty("max_jobs_ahead")
+    val maxJobsAhead: kotlin.Int? = null
 
 ) {
 

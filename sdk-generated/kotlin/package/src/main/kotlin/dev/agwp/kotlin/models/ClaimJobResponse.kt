@@ -32,14 +32,14 @@ import com.fasterxml.jackson.annotation.JsonProperty
 /**
  * The result of a claim request.
  *
- * @param jobs The claimed jobs in claim order, at most `max_jobs`; empty when nothing was claimable.
+ * @param jobs The claimed jobs in claim order, at most `max_jobs` plus `max_jobs_ahead`; empty when nothing was claimable.
  * @param fencingEnforced True if the server checks every `fencing_token` that it receives. A server that omits this field may ignore the token.
  */
 
 
 data class ClaimJobResponse (
 
-    /* The claimed jobs in claim order, at most `max_jobs`; empty when nothing was claimable. */
+    /* The claimed jobs in claim order, at most `max_jobs` plus `max_jobs_ahead`; empty when nothing was claimable. */
     @param:JsonProperty("jobs")
     @get:JsonProperty("jobs")
     val jobs: kotlin.collections.List<Job>,

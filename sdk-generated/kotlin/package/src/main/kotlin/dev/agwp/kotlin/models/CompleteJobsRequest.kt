@@ -33,6 +33,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * A batch of completions.
  *
  * @param completions The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`.
+ * @param omitJobs If true, the result of an applied entry without `claim_next` is empty, which makes large batches faster. Defaults to false.
  */
 
 
@@ -41,7 +42,12 @@ data class CompleteJobsRequest (
     /* The entries, 1 to 1000, each for a different job. At most 100 may have `claim_next`. */
     @param:JsonProperty("completions")
     @get:JsonProperty("completions")
-    val completions: kotlin.collections.List<JobCompletion>
+    val completions: kotlin.collections.List<JobCompletion>,
+
+    /* If true, the result of an applied entry without `claim_next` is empty, which makes large batches faster. Defaults to false.  */
+    @param:JsonProperty("omit_jobs")
+    @get:JsonProperty("omit_jobs")
+    val omitJobs: kotlin.Boolean? = null
 
 ) {
 

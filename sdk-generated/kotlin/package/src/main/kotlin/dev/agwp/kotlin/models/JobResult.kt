@@ -31,16 +31,16 @@ import dev.agwp.kotlin.models.Job
 import com.fasterxml.jackson.annotation.JsonProperty
 
 /**
- * The result of one batch entry, either a `job` or an `error`.
+ * The result of one batch entry. The entry was applied unless the result has an `error`.
  *
- * @param job The state of the job after the call. Absent if the entry was rejected.
+ * @param job The state of the job after the call. Absent if the entry was rejected, and with `omit_jobs`.
  * @param error The error, if the entry was rejected. A rejected entry changes nothing.
  */
 
 
 data class JobResult (
 
-    /* The state of the job after the call. Absent if the entry was rejected. */
+    /* The state of the job after the call. Absent if the entry was rejected, and with `omit_jobs`. */
     @param:JsonProperty("job")
     @get:JsonProperty("job")
     val job: Job? = null,
