@@ -98,7 +98,8 @@ type claim struct {
 	leaseSeconds int32
 	lease        time.Duration
 	heartbeats   *heartbeats
-	// stopHandler cancels the context that the handler runs in.
+	// handling is the context that the handler runs in, and stopHandler cancels it.
+	handling    context.Context
 	stopHandler context.CancelCauseFunc
 	log         *logUploader
 	// deadline is zero and timeout is nil if the job has no timeout.
@@ -125,6 +126,13 @@ type claim struct {
 
 func (c *claim) fencingToken() uint64 {
 	return c.job.Attempts
+}
+
+func (c *claim) isLastAttempt() bool {
+	if used := c.job.AttemptsUsed; used != nil {
+		return *used >= c.job.MaxAttempts
+	}
+	return c.job.Attempts >= c.job.MaxAttempts
 }
 
 // startTimeout treats the claim as lost when the job's timeout expires. The server ends the attempt by itself.
@@ -227,6 +235,7 @@ func (c *claim) end() {
 	c.log.abort()
 	c.steps.end(errHandlerReturned)
 	c.heartbeats.forget(c)
+	c.stopHandler(nil)
 }
 
 // heartbeatIn has the next heartbeat sent after the time given, unless the claim has ended.

@@ -7,6 +7,8 @@ import (
 	"time"
 )
 
+const heartbeatsPerRequestMax = 100
+
 // heartbeats sends those of a worker's claims. One that is due takes along those that are due soon, in one call, and none ever waits for
 // another: a call for many that gets no answer, or is refused as a whole, is followed at once by one for each, unless the server has
 // asked for time.
@@ -60,7 +62,7 @@ func (h *heartbeats) dueWith(c *claim) []*claim {
 	}
 	soon := time.Now().Add(h.ahead)
 	for other, due := range h.waiting {
-		if len(together) == callsPerRequestMax {
+		if len(together) == heartbeatsPerRequestMax {
 			break
 		}
 		if !due.After(soon) {

@@ -13,11 +13,15 @@ import (
 )
 
 const (
-	// sharedBytesMax is the most evidence of a report that others wait for; 100 with less fit in a call.
+	// sharedBytesMax is the most evidence of a report that others wait for.
 	sharedBytesMax = 16 << 10
 	reportForMin   = 60 * time.Second
 	reportPauseMax = 2 * time.Second
 	freeKeyWithin  = 5 * time.Second
+	// entryBytes is about the size of a batch entry without its variable parts.
+	entryBytes = 200
+	// concurrentFallbacks bounds the requests for single jobs that follow a failed batch, each of which needs a connection.
+	concurrentFallbacks = 100
 )
 
 type reportResult int
@@ -33,19 +37,25 @@ const (
 type reports struct {
 	client      *Client
 	lease       time.Duration
+	fallbacks   semaphore
 	completions sharedCalls[JobCompletion]
 	failures    sharedCalls[JobFailure]
 }
 
 func newReports(client *Client, lease time.Duration) *reports {
+	fallbacks := make(semaphore, concurrentFallbacks)
 	return &reports{
-		client: client,
-		lease:  lease,
+		fallbacks: fallbacks,
+		client:    client,
+		lease:     lease,
 		completions: sharedCalls[JobCompletion]{
 			one: func(ctx context.Context, each JobCompletion) (*Job, error) {
 				return client.CompleteJob(ctx, each.JobId, each.Completion)
 			},
-			many:         client.CompleteJobs,
+			many: func(ctx context.Context, all []JobCompletion) ([]JobResult, error) {
+				return resultsOf(client.CompleteJobsWith(ctx, CompleteJobsRequest{Completions: all, OmitJobs: Ptr(true)}))
+			},
+			fallbacks:    fallbacks,
 			callsForMany: callsForMany{lease: lease},
 		},
 		failures: sharedCalls[JobFailure]{
@@ -53,6 +63,7 @@ func newReports(client *Client, lease time.Duration) *reports {
 				return client.FailJob(ctx, each.JobId, each.Failure)
 			},
 			many:         client.FailJobs,
+			fallbacks:    fallbacks,
 			callsForMany: callsForMany{lease: lease},
 		},
 	}
@@ -98,11 +109,13 @@ func (r *reports) complete(ctx context.Context, c *claim, request CompleteJobReq
 	if request.Attestation != nil {
 		digest = fmt.Sprintf("sha256:%x", sha256.Sum256(request.Attestation.Body))
 	}
+	size := evidenceBytes(request)
+	traits := traitsOf(c, next, size*4/3+len(orEmpty(request.Summary))+len(orEmpty(request.LogUrl)))
 	return r.untilKnown(ctx, c, func() (*Job, error) {
-		if isLarge(request) {
+		if size > sharedBytesMax {
 			return r.client.CompleteJob(ctx, c.job.JobId, request)
 		}
-		return r.completions.send(ctx, JobCompletion{JobId: c.job.JobId, Completion: request})
+		return r.completions.send(ctx, JobCompletion{JobId: c.job.JobId, Completion: request}, traits)
 	}, func(now *Job) bool {
 		return now.State == JobStateSucceeded && isOfHolder(c, now) && orEmpty(now.Outcome) == string(request.Outcome) &&
 			orEmpty(now.AttestationDigest) == digest
@@ -113,8 +126,9 @@ func (r *reports) fail(ctx context.Context, c *claim, request FailJobRequest, ne
 	request.Worker = c.label
 	request.FencingToken = Ptr(c.fencingToken())
 	request.ClaimNext = next
+	traits := traitsOf(c, next, len(orEmpty(request.Reason))+len(orEmpty(request.Message)))
 	return r.untilKnown(ctx, c, func() (*Job, error) {
-		return r.failures.send(ctx, JobFailure{JobId: c.job.JobId, Failure: request})
+		return r.failures.send(ctx, JobFailure{JobId: c.job.JobId, Failure: request}, traits)
 	}, func(now *Job) bool {
 		return now.State != JobStateClaimed && now.Attempts == c.job.Attempts && now.LastError != nil &&
 			now.LastError.Reason == orEmpty(request.Reason)
@@ -175,6 +189,8 @@ func (r *reports) untilKnown(
 
 // lookUp says whether the report was taken; known is false when the job is held as before or cannot be read.
 func (r *reports) lookUp(ctx context.Context, c *claim, wasTaken func(*Job) bool) (known, taken bool) {
+	r.fallbacks.acquire()
+	defer r.fallbacks.release()
 	now, err := r.client.GetJob(ctx, c.job.JobId)
 	if err != nil || (now.State == JobStateClaimed && isOfHolder(c, now)) {
 		return false, false
@@ -182,7 +198,17 @@ func (r *reports) lookUp(ctx context.Context, c *claim, wasTaken func(*Job) bool
 	return true, wasTaken(now)
 }
 
-func isLarge(request CompleteJobRequest) bool {
+func traitsOf(c *claim, next *ClaimNext, contentBytes int) reportTraits {
+	traits := reportTraits{bytes: entryBytes + len(c.label) + contentBytes, claimsNext: next != nil, urgent: c.isLastAttempt()}
+	if next != nil {
+		for _, queue := range next.Queues {
+			traits.bytes += len(queue)
+		}
+	}
+	return traits
+}
+
+func evidenceBytes(request CompleteJobRequest) int {
 	size := 0
 	if request.Attestation != nil {
 		size = len(request.Attestation.Body)
@@ -191,7 +217,7 @@ func isLarge(request CompleteJobRequest) bool {
 		result, _ := json.Marshal(request.Result)
 		size += len(result)
 	}
-	return size > sharedBytesMax
+	return size
 }
 
 func isOfHolder(c *claim, now *Job) bool {

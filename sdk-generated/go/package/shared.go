@@ -2,16 +2,20 @@ package agwp
 
 import (
 	"context"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 )
 
 const (
-	callsPerRequestMax = 100
+	reportsPerRequestMax = 1_000
+	claimsPerRequestMax  = 100
+	// requestBytesMax leaves a margin below the 1 MiB body limit that proxies commonly have, because sizes are estimates.
+	requestBytesMax = 768 << 10
 	// reportWaitMax is doubled for each further call under way: a server that is slow since it has much to do gets fewer and fuller ones.
 	reportWaitMax        = 10 * time.Millisecond
-	reportWaitDoubledMax = 6
+	reportWaitDoubledMax = 3
 
 	leasesWithoutCallsForMany = 2
 )
@@ -40,30 +44,45 @@ type sharedCalls[R any] struct {
 	many func(ctx context.Context, reports []R) ([]JobResult, error)
 
 	callsForMany callsForMany
+	// fallbacks is shared with [reports].
+	fallbacks semaphore
 
 	mutex   sync.Mutex
 	waiting []*sharedCall[R]
 	sending int
 }
 
-// sharedCall is a report that waits. One that was told neither a job nor an error is to be sent alone.
-type sharedCall[R any] struct {
-	report R
-	told   chan struct{}
-	job    *Job
-	err    error
+// reportTraits is what batching needs to know about a report.
+type reportTraits struct {
+	// bytes is the approximate size of the report as JSON.
+	bytes      int
+	claimsNext bool
+	// urgent starts a request immediately.
+	urgent bool
 }
 
-// send answers as the call for one does.
-func (s *sharedCalls[R]) send(ctx context.Context, report R) (*Job, error) {
+// sharedCall is a report that waits. If the batch does not settle it, it is sent alone.
+type sharedCall[R any] struct {
+	reportTraits
+	report  R
+	told    chan struct{}
+	settled bool
+	job     *Job
+	err     error
+}
+
+// send returns what the call for one does, except that the job may be nil unless the report claims the next job.
+func (s *sharedCalls[R]) send(ctx context.Context, report R, traits reportTraits) (*Job, error) {
 	if s.callsForMany.areTried() {
-		mine := &sharedCall[R]{report: report, told: make(chan struct{})}
+		mine := &sharedCall[R]{reportTraits: traits, report: report, told: make(chan struct{})}
 		s.add(ctx, mine)
 		<-mine.told
-		if mine.job != nil || mine.err != nil {
+		if mine.settled {
 			return mine.job, mine.err
 		}
 	}
+	s.fallbacks.acquire()
+	defer s.fallbacks.release()
 	return s.one(ctx, report)
 }
 
@@ -71,7 +90,7 @@ func (s *sharedCalls[R]) add(ctx context.Context, mine *sharedCall[R]) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	s.waiting = append(s.waiting, mine)
-	if s.sending == 0 {
+	if s.sending == 0 || mine.urgent {
 		s.begin(ctx)
 	} else if len(s.waiting) == 1 {
 		time.AfterFunc(reportWaitMax<<min(s.sending-1, reportWaitDoubledMax), func() {
@@ -105,8 +124,15 @@ func (s *sharedCalls[R]) begin(ctx context.Context) {
 func (s *sharedCalls[R]) next(ctx context.Context) []*sharedCall[R] {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
-	size := min(len(s.waiting), callsPerRequestMax)
-	next := s.waiting[:size:size]
+	size, bytes, claims := 0, 0, 0
+	for ; size < min(len(s.waiting), reportsPerRequestMax) && bytes < requestBytesMax && claims < claimsPerRequestMax; size++ {
+		bytes += s.waiting[size].bytes
+		if s.waiting[size].claimsNext {
+			claims++
+		}
+	}
+	next := slices.Clone(s.waiting[:size])
+	clear(s.waiting[:size])
 	s.waiting = s.waiting[size:]
 	if len(s.waiting) > 0 {
 		s.begin(ctx)
@@ -120,6 +146,7 @@ func (s *sharedCalls[R]) sendTogether(ctx context.Context, calls []*sharedCall[R
 	}
 	if len(calls) == 1 {
 		calls[0].job, calls[0].err = s.one(ctx, calls[0].report)
+		calls[0].settled = true
 		return
 	}
 	reports := make([]R, len(calls))
@@ -134,10 +161,10 @@ func (s *sharedCalls[R]) sendTogether(ctx context.Context, calls []*sharedCall[R
 	}
 	for i, each := range calls {
 		if err != nil {
-			each.err = err
+			each.settled, each.err = true, err
 		} else if i < len(results) && (results[i].Error == nil || results[i].Error.Code != CodeUnavailable) {
 			// A database that could not be reached is no verdict on the report.
-			each.job, each.err = results[i].Job, results[i].Err()
+			each.settled, each.job, each.err = true, results[i].Job, results[i].Err()
 		}
 	}
 }

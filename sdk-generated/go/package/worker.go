@@ -1,6 +1,7 @@
 package agwp
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,6 +20,8 @@ const (
 	jobsPerClaimMax     = 1_000
 	unavailablePauseMax = 5 * time.Second
 	releaseWithin       = 30 * time.Second
+	// concurrentReleases bounds the requests that release jobs which never started.
+	concurrentReleases = 16
 	// A handler that obeys its cancellation within this time causes no warning.
 	cancellationWithin = time.Second
 	// For reports that are broken off to tell the listener so.
@@ -69,8 +72,9 @@ type workerOptions struct {
 	requireFencing bool
 	listener       Listener
 
-	prefetch          int
-	maxPendingReports int
+	// These sizes are adaptive if nil.
+	prefetch          *int
+	maxPendingReports *int
 
 	logStackTraces       bool
 	maxAbandonedHandlers int
@@ -116,14 +120,12 @@ func WithListener(listener Listener) WorkerOption {
 // cancelled and nothing is reported. A worker that closes claims no more, gives its handlers a grace time, then cancels them and hands
 // their claims back.
 type Worker struct {
-	client  *Client
-	label   string
-	queues  []string
-	handler Handler
-	options workerOptions
-	reports *reports
-	// pipeline is nil without prefetch and asynchronous completion.
-	pipeline    *pipeline
+	client      *Client
+	label       string
+	queues      []string
+	handler     Handler
+	options     workerOptions
+	reports     *reports
 	watchdog    watchdog
 	unreachable throttle
 
@@ -135,12 +137,11 @@ type Worker struct {
 	waiting     context.Context
 	stopWaiting context.CancelFunc
 	// handlers counts the running handlers, except the abandoned ones.
-	handlers activity
-	// slots holds one item for each job that may yet be claimed.
-	slots   chan struct{}
-	running sync.WaitGroup
-	started atomic.Bool
-	ended   chan struct{}
+	handlers  activity
+	releasing semaphore
+	running   sync.WaitGroup
+	started   atomic.Bool
+	ended     chan struct{}
 	// wasAnswered is set by the first claim that was.
 	wasAnswered atomic.Bool
 }
@@ -154,12 +155,9 @@ type session struct {
 	// reporting carries heartbeats and reports.
 	reporting  context.Context
 	heartbeats *heartbeats
-}
-
-// received is a job that the worker was given; late when its claim may be older than the answer.
-type received struct {
-	job  Job
-	late bool
+	pipeline   *pipeline
+	// stepClient makes the calls of handlers.
+	stepClient *Client
 }
 
 // NewWorker makes a worker; Run starts it. The label names it beside others of the same principal, 1 to 128 characters of
@@ -175,22 +173,18 @@ func NewWorker(client *Client, label string, queues []string, handler Handler, o
 	}
 	client = client.lenient()
 	w := &Worker{
-		client:  client,
-		label:   label,
-		queues:  slices.Clone(queues),
-		handler: handler,
-		options: chosen,
-		reports: newReports(client, time.Duration(chosen.leaseSeconds)*time.Second),
-		slots:   make(chan struct{}, chosen.concurrency+chosen.prefetch),
-		ended:   make(chan struct{}),
+		client:    client,
+		label:     label,
+		queues:    slices.Clone(queues),
+		handler:   handler,
+		options:   chosen,
+		reports:   newReports(client, time.Duration(chosen.leaseSeconds)*time.Second),
+		releasing: make(semaphore, concurrentReleases),
+		ended:     make(chan struct{}),
 	}
 	w.claiming, w.stopClaiming = context.WithCancel(context.Background())
 	w.waiting, w.stopWaiting = context.WithCancel(context.Background())
-	w.pipeline = newPipeline(w)
 	w.watchdog.abandoned = make(chan struct{}, chosen.maxAbandonedHandlers)
-	for range cap(w.slots) {
-		w.slots <- struct{}{}
-	}
 	return w, nil
 }
 
@@ -217,8 +211,8 @@ func check(client *Client, label string, queues []string, handler Handler, optio
 		inRange("wait_seconds", options.waitSeconds, 0, waitSecondsMax),
 		inRange("concurrency", options.concurrency, 1, concurrencyMax),
 		inRange("max_abandoned_handlers", options.maxAbandonedHandlers, 0, concurrencyMax),
-		inRange("prefetch", options.prefetch, 0, prefetchMax),
-		inRange("max_pending_reports", options.maxPendingReports, 0, pendingReportsMax))
+		inRange("prefetch", *cmp.Or(options.prefetch, new(int)), 0, prefetchMax),
+		inRange("max_pending_reports", *cmp.Or(options.maxPendingReports, new(int)), 0, pendingReportsMax))
 }
 
 func inRange(name string, value, least, most int) error {
@@ -247,16 +241,19 @@ func (w *Worker) Run(ctx context.Context) error {
 	handling, stop := context.WithCancelCause(kept)
 	reporting, stopReporting := context.WithCancel(kept)
 	defer stopReporting()
-	run := &session{ctx, handling, stop, reporting, newHeartbeats(w.client, w.reports.lease)}
-
-	if w.pipeline != nil {
-		w.pipeline.startConsumers(run, w.options.concurrency)
+	run := &session{
+		asked:      ctx,
+		handling:   handling,
+		stop:       stop,
+		reporting:  reporting,
+		heartbeats: newHeartbeats(w.client, w.reports.lease),
+		stepClient: w.client.strict(),
 	}
+	run.pipeline = newPipeline(&w.options, func(c *claim) { w.startSlot(run, c) }, func(c *claim) { w.handBack(run, c) })
+
 	err := w.logStop(w.claimUntilClosed(run))
 	w.stopClaiming()
-	if w.pipeline != nil {
-		w.pipeline.close(run)
-	}
+	run.pipeline.close()
 	return errors.Join(err, w.logStop(errors.Join(w.drain(run, stopReporting), w.watchdog.abandonAll())))
 }
 
@@ -287,76 +284,59 @@ func (w *Worker) isClosing(run *session) bool {
 }
 
 func (w *Worker) claimUntilClosed(run *session) error {
-	for {
-		free := w.takeSlots()
-		if w.isClosing(run) {
-			return nil
+	for !w.isClosing(run) {
+		size, due := run.pipeline.demand()
+		if !due {
+			select {
+			case <-run.pipeline.claimable:
+			case <-w.claiming.Done():
+			}
+			continue
 		}
 		sent := time.Now()
-		jobs, err := w.claim(run, w.request(newRequestID(), w.options.waitSeconds, free), sent)
-		for range free - len(jobs) {
-			w.slots <- struct{}{}
-		}
+		claims, err := w.claim(run, w.request(newRequestID(), w.options.waitSeconds, size), sent)
 		if err != nil {
 			return err
 		}
-		if len(jobs) == 0 {
+		run.pipeline.add(claims, size)
+		if len(claims) == 0 && size.free > 0 {
 			sleep(w.claiming, emptyClaimsApartMin-time.Since(sent))
 		}
-		for _, each := range jobs {
-			w.start(run, each)
-		}
 	}
+	return nil
 }
 
-// takeSlots waits for a free slot, or for the worker to close, and takes all that are free.
-func (w *Worker) takeSlots() int {
-	select {
-	case <-w.slots:
-	case <-w.claiming.Done():
-		return 0
-	}
-	free := 1
-	for ; free < jobsPerClaimMax; free++ {
-		select {
-		case <-w.slots:
-			continue
-		default:
-		}
-		break
-	}
-	return free
-}
-
-func (w *Worker) request(requestID string, waitSeconds, jobsMax int) ClaimJobRequest {
-	return ClaimJobRequest{
+func (w *Worker) request(requestID string, waitSeconds int, size demand) ClaimJobRequest {
+	request := ClaimJobRequest{
 		Queues:       w.queues,
 		Worker:       w.label,
 		LeaseSeconds: Ptr(int32(w.options.leaseSeconds)),
-		WaitSeconds:  Ptr(int32(waitSeconds)),
-		MaxJobs:      Ptr(int32(jobsMax)),
+		WaitSeconds:  Ptr(int32(0)),
 		RequestId:    &requestID,
 	}
+	if size.free > 0 {
+		request.MaxJobs, request.WaitSeconds = Ptr(int32(size.free)), Ptr(int32(waitSeconds))
+	}
+	if size.ahead > 0 {
+		request.MaxJobsAhead = Ptr(int32(size.ahead))
+	}
+	return request
 }
 
 // claim repeats one claim request until it is answered: an answer that was lost must not strand the jobs in it. They may have been given as
 // early as sent. It answers no jobs when the worker closes.
-func (w *Worker) claim(run *session, request ClaimJobRequest, sent time.Time) ([]received, error) {
+func (w *Worker) claim(run *session, request ClaimJobRequest, sent time.Time) ([]*claim, error) {
 	// A job may be given at the start of a wait as well as at its end, so no wait excuses more than half of the lease.
 	lateAfter := min(time.Duration(*request.WaitSeconds)*time.Second+w.reports.lease/3, w.reports.lease/2)
 	for {
 		answer, err := w.client.ClaimJob(w.claiming, request)
 		if err == nil && w.options.requireFencing && (answer.FencingEnforced == nil || !*answer.FencingEnforced) {
-			w.handBack(run, answer.Jobs)
+			w.handBack(run, w.holdAll(run, answer.Jobs, false)...)
 			return nil, &UnfencedServerError{}
 		}
 		if err == nil {
 			w.wasAnswered.Store(true)
-			jobs := make([]received, len(answer.Jobs))
-			for i, job := range answer.Jobs {
-				jobs[i] = received{job, time.Since(sent) > lateAfter}
-			}
-			return jobs, nil
+			return w.holdAll(run, answer.Jobs, time.Since(sent) > lateAfter), nil
 		}
 		if w.claiming.Err() != nil {
 			break
@@ -371,90 +351,109 @@ func (w *Worker) claim(run *session, request ClaimJobRequest, sent time.Time) ([
 		}
 		sleep(w.claiming, retryAfter(err)+rand.N(unavailablePauseMax))
 	}
-	w.takeBack(run, request)
+	w.takeBack(run, *request.RequestId)
 	return nil, nil
 }
 
 // takeBack hands back what a claim that was broken off may have been given. Asked again under its id the server names it.
-func (w *Worker) takeBack(run *session, request ClaimJobRequest) {
-	request.WaitSeconds = Ptr(int32(0))
+func (w *Worker) takeBack(run *session, requestID string) {
 	w.running.Add(1)
 	go func() {
 		defer w.running.Done()
-		answer, err := w.client.ClaimJob(run.reporting, request)
+		answer, err := w.client.ClaimJob(run.reporting, w.request(requestID, 0, demand{free: 1}))
 		if err != nil {
 			slog.Debug("agwp: could not ask for the jobs of the last claim, their leases will run out", "error", err)
 			return
 		}
-		w.handBack(run, answer.Jobs)
+		w.handBack(run, w.holdAll(run, answer.Jobs, false)...)
 	}()
 }
 
-func (w *Worker) handBack(run *session, jobs []Job) {
-	for _, job := range jobs {
+// handBack releases claims whose handlers never started. It does not block.
+func (w *Worker) handBack(run *session, claims ...*claim) {
+	for _, c := range claims {
 		w.running.Add(1)
 		go func() {
 			defer w.running.Done()
-			c := w.hold(run, received{job: job}, func(error) {})
 			defer c.end()
+			w.releasing.acquire()
+			defer w.releasing.release()
 			w.release(run, c, nil)
 		}()
 	}
 }
 
-func (w *Worker) hold(run *session, got received, stopHandler context.CancelCauseFunc) *claim {
+func (w *Worker) holdAll(run *session, jobs []Job, late bool) []*claim {
+	claims := make([]*claim, len(jobs))
+	for i := range jobs {
+		claims[i] = w.hold(run, &jobs[i], late)
+	}
+	return claims
+}
+
+// hold starts to renew the job's lease, immediately if the claim is late: it may then be older than the response.
+func (w *Worker) hold(run *session, job *Job, late bool) *claim {
 	c := &claim{
-		job:          got.job,
+		job:          *job,
 		label:        w.label,
 		leaseSeconds: int32(w.options.leaseSeconds),
 		lease:        w.reports.lease,
 		heartbeats:   run.heartbeats,
-		stopHandler:  stopHandler,
 		unreachable:  &w.unreachable,
-		steps:        newSteps(run.reporting, w.client.strict()),
+		steps:        newSteps(run.reporting, run.stepClient),
 		secrets:      w.client.transport.secrets,
 		leaseEnds:    time.Now().Add(w.reports.lease),
 	}
+	c.handling, c.stopHandler = context.WithCancelCause(run.handling)
 	c.log = newLogUploader(run.reporting, w.client, c)
 	c.startTimeout()
 	wait := c.lease / 3
-	if got.late {
+	if late {
 		wait = 0
 	}
 	c.heartbeatIn(run.reporting, wait)
 	return c
 }
 
-func (w *Worker) start(run *session, first received) {
-	if w.pipeline != nil {
-		w.pipeline.add(run, first)
-		return
-	}
+// startSlot processes claims on one goroutine until the pipeline has none for it.
+func (w *Worker) startSlot(run *session, c *claim) {
 	w.running.Add(1)
 	go func() {
 		defer w.running.Done()
-		defer func() { w.slots <- struct{}{} }()
-		for next := &first; next != nil; {
-			next = w.work(run, *next)
+		for c != nil {
+			if c = w.work(run, c); c == nil {
+				c = run.pipeline.next()
+			}
 		}
 	}()
 }
 
-// work answers the job that came with the answer to the report; nil for none.
-func (w *Worker) work(run *session, got received) *received {
-	handling, stop := context.WithCancelCause(run.handling)
-	defer stop(nil)
-	c := w.hold(run, got, stop)
-	// Also where the handler ends this goroutine: the lease must run out then.
-	defer c.end()
-	if outcome := w.execute(handling, run, c); outcome != nil {
-		return w.report(run, c, outcome)
+// work returns when the claim no longer needs its slot. It returns the job that the report claimed for that slot, or nil.
+func (w *Worker) work(run *session, c *claim) *claim {
+	outcome := w.execute(run, c)
+	if outcome == nil {
+		c.end()
+		return nil
 	}
+	if c.isLastAttempt() || !run.pipeline.beginPending() {
+		return w.report(run, c, outcome, !run.pipeline.hasWaiting() && !w.isClosing(run))
+	}
+	copied := snapshot(outcome)
+	w.running.Add(1)
+	go func() {
+		defer w.running.Done()
+		defer run.pipeline.endPending()
+		w.report(run, c, copied, false)
+	}()
 	return nil
 }
 
 // execute runs the handler, uploads its log and returns the outcome to report. It returns nil if the claim was released or lost.
-func (w *Worker) execute(handling context.Context, run *session, c *claim) Outcome {
+func (w *Worker) execute(run *session, c *claim) Outcome {
+	if lost, why := c.checkLost(); lost {
+		w.endLost(run, c, why)
+		return nil
+	}
 	// Counted before the check, so that a closing worker misses no handler.
 	w.handlers.add(1)
 	if w.isClosing(run) {
@@ -466,8 +465,10 @@ func (w *Worker) execute(handling context.Context, run *session, c *claim) Outco
 	if w.options.listener.Claimed != nil {
 		w.options.listener.Claimed(c.job)
 	}
-	ctx := &handlerContext{Context: handling, deadline: c.deadline}
-	outcome := w.watchdog.await(handling, c, w.startHandler(ctx, c))
+	ctx := &handlerContext{Context: c.handling, deadline: c.deadline}
+	started := time.Now()
+	outcome := w.watchdog.await(c.handling, c, w.startHandler(ctx, c))
+	run.pipeline.handlerRan(time.Since(started))
 	w.handlers.add(-1)
 	if c.untilTimeout() <= 0 {
 		// A handler that obeys the deadline may return before the timer fires.
@@ -499,10 +500,11 @@ func (w *Worker) execute(handling context.Context, run *session, c *claim) Outco
 	return outcome
 }
 
-// report takes the next job with the answer, unless the worker closes or has a pipeline.
-func (w *Worker) report(run *session, c *claim, outcome Outcome) *received {
+// report sends the outcome and ends the claim. With claimNext, it returns the job that the report claimed, or nil.
+func (w *Worker) report(run *session, c *claim, outcome Outcome, claimNext bool) *claim {
+	defer c.end()
 	var next *ClaimNext
-	if w.pipeline == nil && !w.isClosing(run) {
+	if claimNext {
 		next = &ClaimNext{Queues: w.queues, LeaseSeconds: Ptr(int32(w.options.leaseSeconds)), RequestId: Ptr(newRequestID())}
 	}
 	sent := time.Now()
@@ -524,21 +526,21 @@ func (w *Worker) report(run *session, c *claim, outcome Outcome) *received {
 
 // given is the job that a report brought. When nobody heard the answer it is asked for under the same id, which claims one if the report did
 // not.
-func (w *Worker) given(run *session, requestID string, answer *Job, sent time.Time) *received {
+func (w *Worker) given(run *session, requestID string, answer *Job, sent time.Time) *claim {
 	if answer != nil {
 		if answer.NextJob == nil {
 			return nil
 		}
-		return &received{*answer.NextJob, time.Since(sent) > w.reports.lease/3}
+		return w.hold(run, answer.NextJob, time.Since(sent) > w.reports.lease/3)
 	}
-	jobs, err := w.claim(run, w.request(requestID, 0, 1), sent)
+	jobs, err := w.claim(run, w.request(requestID, 0, demand{free: 1}), sent)
 	if err != nil {
 		slog.Debug("agwp: the claims are refused, as the next one of the worker will hear too", "error", err)
 	}
 	if len(jobs) == 0 {
 		return nil
 	}
-	return &jobs[0]
+	return jobs[0]
 }
 
 // startHandler runs the handler in a goroutine of its own, which runtime.Goexit may end.

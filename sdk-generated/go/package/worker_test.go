@@ -448,7 +448,7 @@ func Test_a_worker_that_requires_fencing_works_on_a_server_that_checks_it(t *tes
 	w.await(t, "reported passed", job.JobId)
 }
 
-func Test_a_worker_holds_no_more_jobs_than_it_runs_at_once(t *testing.T) {
+func Test_a_worker_without_batching_holds_no_more_jobs_than_it_runs_at_once(t *testing.T) {
 	client, queue := aClient(t, server(t)), aQueue()
 	for range 12 {
 		aJob(t, client, queue)
@@ -465,7 +465,7 @@ func Test_a_worker_holds_no_more_jobs_than_it_runs_at_once(t *testing.T) {
 		}
 		done.Add(1)
 		return agwp.Passed(""), nil
-	}, agwp.WithConcurrency(3))
+	}, agwp.WithConcurrency(3), agwp.WithPrefetch(0), agwp.WithMaxPendingReports(0))
 	await(t, "all done", func() bool { return done.Load() == 12 })
 	if most.Load() > 3 {
 		t.Errorf("%d ran at once", most.Load())

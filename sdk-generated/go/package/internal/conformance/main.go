@@ -43,8 +43,9 @@ type command struct {
 	LogStackTraces       *bool `json:"log_stack_traces"`
 	MaxAbandonedHandlers int   `json:"max_abandoned_handlers"`
 
-	Prefetch          int `json:"prefetch"`
-	MaxPendingReports int `json:"max_pending_reports"`
+	Prefetch          *int `json:"prefetch"`
+	MaxPendingReports *int `json:"max_pending_reports"`
+	Quick             bool `json:"quick"`
 
 	JobID             string   `json:"job_id"`
 	Outcome           string   `json:"outcome"`
@@ -197,7 +198,13 @@ func (d *driver) start(c command) (err error) {
 }
 
 func options(c command) []agwp.WorkerOption {
-	options := []agwp.WorkerOption{agwp.WithPrefetch(c.Prefetch), agwp.WithMaxPendingReports(c.MaxPendingReports)}
+	var options []agwp.WorkerOption
+	if c.Prefetch != nil {
+		options = append(options, agwp.WithPrefetch(*c.Prefetch))
+	}
+	if c.MaxPendingReports != nil {
+		options = append(options, agwp.WithMaxPendingReports(*c.MaxPendingReports))
+	}
 	if c.LeaseSeconds != nil {
 		options = append(options, agwp.WithLeaseSeconds(*c.LeaseSeconds))
 	}
@@ -241,6 +248,9 @@ func (d *driver) handle(ctx context.Context, job *agwp.ClaimedJob, start command
 	d.handlers.Store(job.ID(), mine)
 	defer d.handlers.CompareAndDelete(job.ID(), mine)
 	d.tell(event{"event": "claimed", "job_id": job.ID(), "attempts": job.Attempts(), "fencing_token": job.FencingToken()})
+	if start.Quick && job.Payload()["hold"] != true {
+		return agwp.Passed(""), nil
+	}
 	var stop <-chan struct{}
 	if !start.Blocking || start.Stubborn {
 		stop = ctx.Done()
