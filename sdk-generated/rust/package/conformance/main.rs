@@ -14,7 +14,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use std::{fmt, io, mem};
 
-use agwp::{BoxError, Cancellation, ClaimedJob, Client, Error, Event, Outcome, Timestamp, Verdict, Worker};
+use agwp::{BoxError, Cancellation, ClaimedJob, Client, Error, Event, Outcome, Timestamp, Verdict, Worker, WorkerBuilder};
 use base64::prelude::{BASE64_STANDARD, Engine};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -46,6 +46,7 @@ struct Order {
     max_abandoned_handlers: u32,
     stubborn: bool,
     blocking: bool,
+    quick: bool,
 
     job_id: String,
     outcome: String,
@@ -132,19 +133,18 @@ impl Driver {
             .lease_seconds(order.lease_seconds.unwrap_or(60))
             .wait_seconds(order.wait_seconds.unwrap_or(20))
             .concurrency(order.concurrency.unwrap_or(1))
-            .prefetch(order.prefetch.unwrap_or(0))
-            .max_pending_reports(order.max_pending_reports.unwrap_or(0))
             .grace(Duration::from_secs_f64(order.grace_seconds.unwrap_or(10.0)))
             .require_fencing(order.require_fencing)
             .log_stack_traces(order.log_stack_traces.unwrap_or(true))
             .max_abandoned_handlers(order.max_abandoned_handlers)
-            .on_event(heard)
-            .build()?;
-        let (handlers, stubborn, blocking) = (Arc::clone(&self.handlers), order.stubborn, order.blocking);
+            .on_event(heard);
+        let worker = order.prefetch.into_iter().fold(worker, WorkerBuilder::prefetch);
+        let worker = order.max_pending_reports.into_iter().fold(worker, WorkerBuilder::max_pending_reports).build()?;
+        let (handlers, stubborn, blocking, quick) = (Arc::clone(&self.handlers), order.stubborn, order.blocking, order.quick);
         let (close, closed) = oneshot::channel();
         tell(json!({"event": "started"}));
         let running = tokio::spawn(async move {
-            tell(match worker.run_until(move |job| handle(job, Arc::clone(&handlers), stubborn, blocking), closed).await {
+            tell(match worker.run_until(move |job| handle(job, Arc::clone(&handlers), stubborn, blocking, quick), closed).await {
                 Ok(()) => json!({"event": "ended"}),
                 Err(error) => json!({"event": "ended", "error": error.to_string(), "type": type_of(&error)}),
             });
@@ -189,7 +189,12 @@ impl Drop for TellsOfStop {
     }
 }
 
-async fn handle(job: ClaimedJob, handlers: Handlers, stubborn: bool, blocking: bool) -> Result<Outcome, BoxError> {
+async fn handle(job: ClaimedJob, handlers: Handlers, stubborn: bool, blocking: bool, quick: bool) -> Result<Outcome, BoxError> {
+    let claimed = json!({"event": "claimed", "job_id": job.id(), "attempts": job.attempts(), "fencing_token": job.fencing_token()});
+    if quick && job.payload::<Value>()?["hold"] != true {
+        tell(claimed);
+        return Ok(Outcome::passed(""));
+    }
     let _stop = (stubborn || !blocking).then(|| TellsOfStop(job.clone()));
     let (handler, orders) = mpsc::unbounded_channel();
     {
@@ -197,7 +202,7 @@ async fn handle(job: ClaimedJob, handlers: Handlers, stubborn: bool, blocking: b
         handlers.retain(|_, other| !other.is_closed());
         handlers.insert(job.id().to_owned(), handler);
     }
-    tell(json!({"event": "claimed", "job_id": job.id(), "attempts": job.attempts(), "fencing_token": job.fencing_token()}));
+    tell(claimed);
     if blocking {
         return tokio::task::block_in_place(|| Handle::current().block_on(until_finished(job, orders)));
     }

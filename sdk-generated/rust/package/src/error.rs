@@ -163,7 +163,7 @@ impl Refusal {
 }
 
 impl JobResult {
-    /// What one call of many would have answered by itself.
+    /// What one call of many would have answered by itself. With `omit_jobs`, an accepted entry has no job, so check the field `error` instead.
     ///
     /// # Errors
     ///

@@ -19,6 +19,7 @@ mod test_steps;
 mod typed;
 mod typed_outcome;
 mod watchdog;
+mod window;
 
 use std::fmt;
 use std::future::poll_fn;
@@ -59,7 +60,7 @@ pub struct Worker(WorkerBuilder);
 pub struct WorkerBuilder {
     client: Client,
     options: Options,
-    on_event: Box<dyn FnMut(Event) + Send>,
+    on_event: Option<Box<dyn FnMut(Event) + Send>>,
 }
 
 #[derive(Debug)]
@@ -69,8 +70,8 @@ struct Options {
     lease_seconds: u32,
     wait_seconds: u32,
     concurrency: u32,
-    prefetch: u32,
-    max_pending_reports: u32,
+    prefetch: Option<u32>,
+    max_pending_reports: Option<u32>,
     max_abandoned_handlers: u32,
     log_stack_traces: bool,
     grace: Duration,
@@ -106,15 +107,15 @@ impl Worker {
             lease_seconds: 60,
             wait_seconds: 20,
             concurrency: 1,
-            prefetch: 0,
-            max_pending_reports: 0,
+            prefetch: None,
+            max_pending_reports: None,
             max_abandoned_handlers: 0,
             log_stack_traces: true,
             grace: Duration::from_secs(10),
             require_fencing: false,
             one_job_only: false,
         };
-        WorkerBuilder { client: client.clone(), options, on_event: Box::new(drop) }
+        WorkerBuilder { client: client.clone(), options, on_event: None }
     }
 
     /// As [`run_until`](Self::run_until), for as long as the future is kept.
@@ -152,9 +153,14 @@ impl Worker {
         F: Future<Output = Result<Outcome, E>> + Send + 'static,
         E: Into<BoxError>,
     {
-        let WorkerBuilder { client, options, mut on_event } = self.0;
+        let WorkerBuilder { client, options, on_event } = self.0;
         let closer = CancelsWhenDropped(watch::Sender::new(Phase::Claiming));
         let (events, mut told) = mpsc::unbounded_channel();
+        let mut on_event = on_event.unwrap_or_else(|| {
+            // Without a listener, no event needs to wake this task.
+            told.close();
+            Box::new(drop)
+        });
         let handler = on_this_runtime(handler, options.log_stack_traces);
         let session = Session::new(&client, options, handler, closer.0.clone(), events);
         let mut ended = on_its_own_thread("agwp-worker", || session.run());
@@ -260,21 +266,23 @@ impl WorkerBuilder {
         self
     }
 
-    /// How many claimed jobs may wait for a free slot. 0..1000. Defaults to 0.
+    /// How many claimed jobs may wait for a free slot. 0..1000. By default the worker measures its handlers, claims about 0.1 seconds of work
+    /// ahead, and releases a job that has waited for a second.
     ///
-    /// The worker renews their leases, starts them in the order of their claims, and releases them on shutdown. A job's timeout runs while the job
-    /// waits, and no other worker can claim the job, so do not prefetch for slow handlers.
+    /// The worker renews their leases, starts them in the order of their claims, and releases them on shutdown. With a fixed size, a job waits
+    /// without a limit, and no other worker can claim the job, so do not set this for slow handlers.
     pub fn prefetch(mut self, jobs: u32) -> Self {
-        self.options.prefetch = jobs;
+        self.options.prefetch = Some(jobs);
         self
     }
 
-    /// How many results may await the server's acknowledgement without occupying a slot. 0..1000. Defaults to 0.
+    /// How many results may await the server's acknowledgement without occupying a slot. 0..1000. By default, up to 3,000 more than the
+    /// concurrency while the handlers are fast, and otherwise none. The result of a job's last attempt always keeps its slot.
     ///
     /// The worker renews each lease until the result is acknowledged, and shutdown flushes the pending results. If the process is killed, each of
     /// those jobs uses up an attempt.
     pub fn max_pending_reports(mut self, reports: u32) -> Self {
-        self.options.max_pending_reports = reports;
+        self.options.max_pending_reports = Some(reports);
         self
     }
 
@@ -311,7 +319,7 @@ impl WorkerBuilder {
     /// Who hears what the worker does. It is called by the future of [`Worker::run`], one event after the other, and holds up no heartbeat.
     /// Events wait for it in memory, with their jobs, so it must keep up with those. Defaults to nobody.
     pub fn on_event(mut self, listener: impl FnMut(Event) + Send + 'static) -> Self {
-        self.on_event = Box::new(listener);
+        self.on_event = Some(Box::new(listener));
         self
     }
 
@@ -336,8 +344,8 @@ impl WorkerBuilder {
         in_range("lease_seconds", options.lease_seconds, 1..=86_400)?;
         in_range("wait_seconds", options.wait_seconds, 0..=60)?;
         in_range("concurrency", options.concurrency, 1..=1_000)?;
-        in_range("prefetch", options.prefetch, 0..=1_000)?;
-        in_range("max_pending_reports", options.max_pending_reports, 0..=1_000)?;
+        in_range("prefetch", options.prefetch.unwrap_or(0), 0..=1_000)?;
+        in_range("max_pending_reports", options.max_pending_reports.unwrap_or(0), 0..=1_000)?;
         in_range("max_abandoned_handlers", options.max_abandoned_handlers, 0..=1_000)?;
         Ok(Worker(self))
     }

@@ -181,6 +181,10 @@ impl Claim {
         self.job.attempts
     }
 
+    pub(super) fn is_last_attempt(&self) -> bool {
+        self.job.attempts_used.unwrap_or(self.job.attempts) >= self.job.max_attempts
+    }
+
     pub(super) fn for_handler(self: &Arc<Self>) -> ClaimedJob {
         ClaimedJob { claim: Arc::clone(self), cancellation: self.cancellation.subscribe() }
     }
@@ -206,19 +210,13 @@ impl Claim {
     pub(super) async fn time_out(&self) -> Cancellation {
         let Some(deadline) = self.deadline else { return std::future::pending().await };
         sleep_until(deadline).await;
-        self.lose_to_timeout();
+        self.lose(format!("its timeout of {} s expired", self.job.timeout_seconds.unwrap_or_default()));
         Cancellation::ClaimLost
     }
 
-    fn lose_to_timeout(&self) {
-        self.lose(format!("its timeout of {} s expired", self.job.timeout_seconds.unwrap_or_default()));
-    }
-
-    /// Treats the claim as lost if the timeout or the lease has expired on the monotonic clock.
+    /// Treats the claim as lost if the lease has expired on the monotonic clock.
     pub(super) fn lose_if_expired(&self) {
-        if self.until_timeout().is_zero() {
-            self.lose_to_timeout();
-        } else if self.lease_left().is_zero() {
+        if self.lease_left().is_zero() {
             self.lose("its lease expired before its handler started".into());
         }
     }

@@ -8,11 +8,12 @@ use tokio::time::{Instant, timeout_at};
 
 use super::claim::Claim;
 use super::lock;
-use super::shared::{CALLS_PER_REQUEST_MAX, OnePerCall};
+use super::shared::OnePerCall;
 use crate::models::{HeartbeatJobsRequest, JobHeartbeat};
 use crate::throttle::Throttle;
 use crate::{Client, Error};
 
+const HEARTBEATS_PER_REQUEST_MAX: usize = 100;
 const AGAIN_MIN: Duration = Duration::from_millis(200);
 
 /// Sends the heartbeats of a worker's claims, each at a third of the lease. One that is due takes along those that are due soon, in one call, and
@@ -92,7 +93,7 @@ impl Heartbeats {
     /// Looks ahead by half of the time between two heartbeats: once taken along, a claim stays in step with the others.
     fn take_due(&self) -> Vec<Beat> {
         let soon = Instant::now() + self.lease / 6;
-        let most = if self.one_per_call.holds() { 1 } else { CALLS_PER_REQUEST_MAX };
+        let most = if self.one_per_call.holds() { 1 } else { HEARTBEATS_PER_REQUEST_MAX };
         let plan = &mut *lock(&self.plan);
         let due = std::iter::from_fn(|| plan.waiting.first().is_some_and(|(due, _)| *due <= soon).then(|| plan.waiting.pop_first())?);
         due.take(most).map(|(_, number)| (number, Arc::clone(&plan.kept[&number].0))).collect()

@@ -110,6 +110,11 @@ impl Outcome {
         matches!(&self.0, Report::Failure(request) if request.terminal == Some(true))
     }
 
+    /// Whether the outcome completes or fails the attempt, unlike a postponement.
+    pub(super) fn is_result(&self) -> bool {
+        !matches!(self.0, Report::Postponement { .. })
+    }
+
     pub(super) fn is_retry(&self) -> bool {
         self.reason().is_some() && !self.is_dead()
     }

@@ -3,17 +3,21 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use ring::digest::{SHA256, digest};
+use tokio::sync::Semaphore;
 use tokio::time::{Instant, sleep, timeout};
 
+use super::Options;
 use super::claim::Claim;
 use super::outcome::{Outcome, Report};
-use super::shared::{Shareable, SharedCalls};
+use super::shared::{Acknowledgement, Shareable, SharedCalls};
 use crate::models::{ClaimNext, CompleteJobRequest, FailJobRequest, Job, JobCompletion, JobFailure, JobState, ReleaseJobRequest};
 use crate::transport::up_to;
 use crate::{Client, Error, Refusal};
 
-/// The most evidence of a report that others wait for; 100 with less fit in a call.
+/// A larger outcome is sent alone, so that other reports do not wait for its upload.
 const SHARED_BYTES_MAX: usize = 16 << 10;
+/// Beyond one for each slot. Thousands of reports can be pending, and each request needs a connection.
+const SINGLE_REQUESTS_MAX: usize = 64;
 const REPORT_FOR_MIN: Duration = Duration::from_secs(60);
 const PAUSE_MAX: Duration = Duration::from_secs(2);
 const FREE_KEY_WITHIN: Duration = Duration::from_secs(5);
@@ -26,6 +30,7 @@ pub(super) struct Reports {
     lease: Duration,
     completions: Arc<SharedCalls<JobCompletion>>,
     failures: Arc<SharedCalls<JobFailure>>,
+    single_requests: Semaphore,
 }
 
 /// What became of a report.
@@ -39,9 +44,10 @@ pub(super) enum Fate {
 }
 
 impl Reports {
-    pub(super) fn new(client: &Client, label: &str, lease: Duration) -> Self {
+    pub(super) fn new(client: &Client, options: &Options, lease: Duration) -> Self {
         let (completions, failures) = (SharedCalls::new(client.clone(), lease), SharedCalls::new(client.clone(), lease));
-        Self { client: client.clone(), label: label.to_owned(), lease, completions, failures }
+        let single_requests = Semaphore::new(options.concurrency as usize + SINGLE_REQUESTS_MAX);
+        Self { client: client.clone(), label: options.label.clone(), lease, completions, failures, single_requests }
     }
 
     /// Tells the outcome, and with it what the worker is ready to do next. One that the server refuses is replaced by a failure that says so.
@@ -82,7 +88,7 @@ impl Reports {
         let request = ReleaseJobRequest { delay_seconds, ..ReleaseJobRequest::new(&self.label).fencing_token(claim.fencing_token()) };
         let release = self.client.release_job(job_id, request);
         let was_taken = |now: &Job| now.state == JobState::Queued && now.attempts == claim.job.attempts;
-        self.until_known(claim, || release.clone().into_future(), was_taken).await.unwrap_or_else(|error| {
+        self.until_known(claim, || async { release.clone().await.map(|_| None) }, was_taken).await.unwrap_or_else(|error| {
             tracing::warn!(job_id, %error, "a release was refused");
             Fate::Unknown
         })
@@ -101,13 +107,11 @@ impl Reports {
         let report = JobCompletion::new(&claim.job.job_id, request);
         let request = &report.completion;
         let evidence = request.attestation.as_ref().map(|attestation| attestation.body.as_slice());
-        let is_large = evidence.map_or(0, <[u8]>::len) + request.result.as_ref().map_or(0, |result| result.as_str().len()) > SHARED_BYTES_MAX;
-        let send = || async { if is_large { report.clone().alone(&self.client).await } else { self.completions.send(&report).await } };
         let was_taken = |now: &Job| {
             let says_the_same = now.outcome.as_ref() == Some(&request.outcome) && now.attestation_digest == evidence.map(sha256);
             now.state == JobState::Succeeded && self.is_of_holder(claim, now) && says_the_same
         };
-        self.until_known(claim, send, was_taken).await
+        self.until_known(claim, || self.deliver(claim, &self.completions, &report), was_taken).await
     }
 
     async fn fail(&self, claim: &Claim, request: FailJobRequest) -> Result<Fate, Error> {
@@ -116,18 +120,33 @@ impl Reports {
             let reason = now.last_error.as_ref().map(|error| &error.reason);
             now.state != JobState::Claimed && now.attempts == claim.job.attempts && reason == report.failure.reason.as_ref()
         };
-        self.until_known(claim, || self.failures.send(&report), was_taken).await
+        self.until_known(claim, || self.deliver(claim, &self.failures, &report), was_taken).await
+    }
+
+    async fn deliver<R: Shareable>(&self, claim: &Claim, batches: &Arc<SharedCalls<R>>, report: &R) -> Acknowledgement {
+        if report.outcome_bytes() <= SHARED_BYTES_MAX {
+            if let Some(acknowledgement) = batches.send(report, claim.is_last_attempt()).await {
+                return acknowledgement;
+            }
+        }
+        self.limited(claim, || report.clone().alone(&self.client)).await.map(|job| job.next_job)
+    }
+
+    /// Sends a request about one job when few enough such requests are in flight. A last attempt does not wait.
+    async fn limited<F: IntoFuture>(&self, claim: &Claim, request: impl FnOnce() -> F) -> F::Output {
+        let _permit = if claim.is_last_attempt() { None } else { self.single_requests.acquire().await.ok() };
+        request().await
     }
 
     /// Fails when the request itself was refused.
     async fn until_known<F>(&self, claim: &Claim, send: impl Fn() -> F, was_taken: impl Fn(&Job) -> bool) -> Result<Fate, Error>
     where
-        F: Future<Output = Result<Job, Error>>,
+        F: Future<Output = Acknowledgement>,
     {
         let give_up = Instant::now() + self.lease.max(REPORT_FOR_MIN);
         loop {
             let error = match send().await {
-                Ok(job) => return Ok(Fate::Answered(job.next_job)),
+                Ok(next) => return Ok(Fate::Answered(next)),
                 Err(error) if may_pass(&error) || matches!(error, Error::LostClaim(_)) => error,
                 Err(refused) => return Err(refused),
             };
@@ -144,7 +163,8 @@ impl Reports {
 
     /// `None` when the job is held as before, or cannot be read.
     async fn look_up(&self, claim: &Claim) -> Option<Job> {
-        self.client.get_job(&claim.job.job_id).await.ok().filter(|now| now.state != JobState::Claimed || !self.is_of_holder(claim, now))
+        let job = self.limited(claim, || self.client.get_job(&claim.job.job_id)).await;
+        job.ok().filter(|now| now.state != JobState::Claimed || !self.is_of_holder(claim, now))
     }
 
     fn is_of_holder(&self, claim: &Claim, now: &Job) -> bool {

@@ -1,10 +1,11 @@
 use std::any::Any;
+use std::pin::pin;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use futures_util::future::join_all;
-use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, watch};
+use futures_util::FutureExt;
+use tokio::sync::{Semaphore, mpsc, watch};
 use tokio::task::{JoinError, JoinHandle};
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 
@@ -12,7 +13,7 @@ use super::claim::{Cancellation, Claim, ClaimedJob};
 use super::heartbeats::{Heartbeats, Kept};
 use super::log::uploading;
 use super::outcome::{Outcome, Report, cut};
-use super::pipeline::Pipeline;
+use super::pipeline::{ClaimSize, Pipeline, WAIT_MAX};
 use super::reports::{Fate, Reports};
 use super::steps::StepStore;
 use super::watchdog::Watchdog;
@@ -22,7 +23,8 @@ use crate::models::{ClaimJobRequest, ClaimNext, Job};
 use crate::transport::up_to;
 use crate::{Client, Error, Refusal};
 
-const JOBS_PER_CLAIM_MAX: usize = 1_000;
+/// Each release is a request with its own connection, and up to 1,000 waiting jobs are released together.
+const CONCURRENT_RELEASES_MAX: usize = 16;
 const UNAVAILABLE_PAUSE_MAX: Duration = Duration::from_secs(5);
 /// From one claim that brought nothing to the next: a worker that does not let the server wait must not keep it busy.
 const EMPTY_CLAIMS_APART_MIN: Duration = Duration::from_millis(100);
@@ -61,22 +63,16 @@ pub(super) struct Session {
     handler: Handler,
     heartbeats: Arc<Heartbeats>,
     reports: Reports,
-    /// A permit for each job that may yet be claimed.
-    slots: Arc<Semaphore>,
-    pipeline: Option<Pipeline>,
+    pipeline: Pipeline,
+    releases: Semaphore,
+    /// Has a receiver for each task that holds a claim.
+    tasks: watch::Sender<()>,
     watchdog: Watchdog,
     /// Has a receiver for each handler that the worker waits for.
     handlers: watch::Sender<()>,
     phase: watch::Sender<Phase>,
     events: mpsc::UnboundedSender<Event>,
     was_answered: AtomicBool,
-}
-
-/// A job that the worker was given.
-pub(super) struct Received {
-    job: Job,
-    /// Whether its claim may be much older than the answer.
-    late: bool,
 }
 
 /// An outcome on its way. A worker that ends drops the task that reports it, and the listener is to hear of that.
@@ -105,8 +101,7 @@ impl Session {
         let (handler_client, client) = (client.clone(), client.with_own_connections().lenient());
         let lease = Duration::from_secs(options.lease_seconds.into());
         let heartbeats = Arc::new(Heartbeats::new(client.clone(), lease));
-        let reports = Reports::new(&client, &options.label, lease);
-        let slots = Arc::new(Semaphore::new((options.concurrency + options.prefetch) as usize));
+        let reports = Reports::new(&client, &options, lease);
         let pipeline = Pipeline::new(&options);
         let watchdog = Watchdog::new(options.max_abandoned_handlers);
         Self {
@@ -117,8 +112,9 @@ impl Session {
             handler,
             heartbeats,
             reports,
-            slots,
             pipeline,
+            releases: Semaphore::new(CONCURRENT_RELEASES_MAX),
+            tasks: watch::Sender::new(()),
             watchdog,
             handlers: watch::Sender::new(()),
             phase,
@@ -131,13 +127,17 @@ impl Session {
         let this = Arc::new(self);
         tokio::spawn(Arc::clone(&this.heartbeats).run());
         let mut claimed = Ok(());
-        let work = async {
+        let claim = async {
             claimed = this.claim_until_closed().await;
             Phase::Closing.begin(&this.phase);
-            this.slots.acquire_many(this.options.concurrency + this.options.prefetch).await.ok();
-            if let Some(pipeline) = &this.pipeline {
-                pipeline.flush().await;
-            }
+        };
+        let release_waiting = async {
+            this.reached(Phase::Closing).await;
+            this.hand_back(this.pipeline.take_waiting());
+        };
+        let work = async {
+            tokio::join!(claim, release_waiting);
+            this.tasks.closed().await;
         };
         let drained = tokio::select! {
             () = work => Ok(()),
@@ -166,47 +166,50 @@ impl Session {
     }
 
     async fn claim_until_closed(self: &Arc<Self>) -> Result<(), Error> {
-        while let Some(slots) = self.until_closed(self.free_slots()).await {
+        let mut backlog = false;
+        while let Some(size) = self.until_closed(self.pipeline.next_claim(backlog)).await {
             let sent = Instant::now();
-            let jobs = self.claim(self.request(request_id(), self.options.wait_seconds, slots.len()), sent).await?;
-            if jobs.is_empty() {
+            let claims = self.claim(request_id(), self.options.wait_seconds, size, sent).await?;
+            backlog = claims.len() > size.now;
+            if claims.is_empty() && size.now > 0 {
                 sleep_until(sent + EMPTY_CLAIMS_APART_MIN).await;
             }
-            for (job, slot) in jobs.into_iter().zip(slots) {
-                tokio::spawn(Arc::clone(self).fill(slot, job));
+            self.pipeline.admit(claims).into_iter().for_each(|claim| self.start(claim));
+            if self.options.prefetch.is_none() && self.pipeline.has_waiting() {
+                let this = Arc::clone(self);
+                tokio::spawn(async move {
+                    sleep(WAIT_MAX).await;
+                    this.hand_back(this.pipeline.take_overdue());
+                });
             }
         }
         Ok(())
     }
 
-    /// Waits for one, and takes all that are free.
-    async fn free_slots(&self) -> Vec<OwnedSemaphorePermit> {
-        let first = Arc::clone(&self.slots).acquire_owned().await.ok();
-        first.into_iter().chain(std::iter::from_fn(|| Arc::clone(&self.slots).try_acquire_owned().ok())).take(JOBS_PER_CLAIM_MAX).collect()
-    }
-
-    fn request(&self, request_id: String, wait_seconds: u32, jobs_max: usize) -> ClaimJobRequest {
-        ClaimJobRequest::new(&self.options.queues, &self.options.label)
+    fn request(&self, request_id: &str, wait_seconds: u32, size: ClaimSize) -> ClaimJobRequest {
+        let unless_zero = |jobs: usize| (jobs > 0).then_some(jobs as i32);
+        let request = ClaimJobRequest::new(&self.options.queues, &self.options.label)
             .lease_seconds(self.options.lease_seconds as i32)
             .wait_seconds(wait_seconds as i32)
-            .max_jobs(jobs_max as i32)
-            .request_id(request_id)
+            .request_id(request_id);
+        ClaimJobRequest { max_jobs: unless_zero(size.now), max_jobs_ahead: unless_zero(size.ahead), ..request }
     }
 
     /// Repeats one claim until it is answered: an answer that was lost must not strand the jobs in it. They may have been given as early as `sent`.
     /// It answers no jobs when the worker closes.
-    async fn claim(&self, request: ClaimJobRequest, sent: Instant) -> Result<Vec<Received>, Error> {
-        let wait = Duration::from_secs(request.wait_seconds.unwrap_or(0).unsigned_abs().into());
+    async fn claim(self: &Arc<Self>, id: String, wait_seconds: u32, size: ClaimSize, sent: Instant) -> Result<Vec<Kept>, Error> {
+        // The server does not wait for jobs that are claimed ahead.
+        let wait = Duration::from_secs(if size.now > 0 { wait_seconds.into() } else { 0 });
         // A job may be given at the start of a wait as well as at its end, so no wait excuses more than half of the lease.
         let late_after = (wait + self.lease / 3).min(self.lease / 2);
-        while let Some(answer) = self.until_closed(self.client.claim_job(request.clone())).await {
+        while let Some(answer) = self.until_closed(self.client.claim_job(self.request(&id, wait_seconds, size))).await {
             let was_answered = self.was_answered.fetch_or(answer.is_ok(), Ordering::Relaxed);
             match answer {
                 Ok(answer) if self.options.require_fencing && answer.fencing_enforced != Some(true) => {
-                    self.hand_back(answer.jobs).await;
+                    self.hand_back(self.keep_all(answer.jobs, false));
                     return Err(Error::UnfencedServer);
                 }
-                Ok(answer) => return Ok(answer.jobs.into_iter().map(|job| Received { job, late: sent.elapsed() > late_after }).collect()),
+                Ok(answer) => return Ok(self.keep_all(answer.jobs, sent.elapsed() > late_after)),
                 // A proxy has no route while its servers are replaced; before the first answer the URL is more likely wrong.
                 Err(error) if error.is_transient() || was_answered && error.refusal().is_some_and(Refusal::is_page_of_proxy) => {
                     let pause = error.pause() + up_to(UNAVAILABLE_PAUSE_MAX);
@@ -218,51 +221,97 @@ impl Session {
             }
         }
         // The claim that was broken off may have been given jobs. Asked again under its id the server names them.
-        match self.client.claim_job(request.wait_seconds(0)).await {
-            Ok(answer) => self.hand_back(answer.jobs).await,
+        match self.client.claim_job(self.request(&id, 0, ClaimSize::ONE)).await {
+            Ok(answer) => self.hand_back(self.keep_all(answer.jobs, false)),
             Err(error) => tracing::debug!(%error, "could not ask for the jobs of the last claim, their leases will run out"),
         }
         Ok(Vec::new())
     }
 
-    async fn hand_back(&self, jobs: Vec<Job>) {
-        join_all(jobs.into_iter().map(|job| self.release(self.keep(Received { job, late: false }), None))).await;
+    /// Releases claims whose handlers have not started.
+    fn hand_back(self: &Arc<Self>, claims: Vec<Kept>) {
+        for claim in claims {
+            let this = Arc::clone(self);
+            self.spawn(async move {
+                let _permit = this.releases.acquire().await;
+                claim.lose_if_expired();
+                this.release(claim, None).await;
+            });
+        }
     }
 
-    fn keep(&self, received: Received) -> Kept {
-        let first_heartbeat_in = if received.late { Duration::ZERO } else { self.lease / 3 };
+    /// Spawns a task that shutdown waits for.
+    fn spawn(&self, task: impl Future<Output = ()> + Send + 'static) {
+        let running = self.tasks.subscribe();
+        tokio::spawn(task.map(move |()| drop(running)));
+    }
+
+    fn keep_all(&self, jobs: Vec<Job>, late: bool) -> Vec<Kept> {
+        jobs.into_iter().map(|job| self.keep(job, late)).collect()
+    }
+
+    /// Starts the heartbeats of a claim. A `late` claim may be much older than its response.
+    fn keep(&self, job: Job, late: bool) -> Kept {
+        let first_heartbeat_in = if late { Duration::ZERO } else { self.lease / 3 };
         let store = StepStore::Server(self.handler_client.clone());
-        self.heartbeats.keep(Claim::new(received.job, &self.options.label, self.lease, store), first_heartbeat_in)
+        self.heartbeats.keep(Claim::new(job, &self.options.label, self.lease, store), first_heartbeat_in)
     }
 
-    /// Works on a job, and on each that comes with the answer to a report.
-    async fn fill(self: Arc<Self>, slot: OwnedSemaphorePermit, first: Received) {
-        if let Some(pipeline) = &self.pipeline {
-            return pipeline.work(&self, self.keep(first), slot).await;
+    /// Starts a job that has a slot.
+    fn start(self: &Arc<Self>, claim: Kept) {
+        self.spawn(Arc::clone(self).fill(claim));
+    }
+
+    fn leave_slot(self: &Arc<Self>) {
+        if let Some(next) = self.pipeline.pass_slot() {
+            self.start(next);
         }
+    }
+
+    /// Works on a job, and on each job that a report claims for the same slot.
+    async fn fill(self: Arc<Self>, first: Kept) {
         let mut next = Some(first);
-        while let Some(received) = next {
-            let claim = self.keep(received);
+        while let Some(claim) = next {
             let outcome = self.attempt(&claim).await;
-            next = self.end(claim, outcome).await;
+            // A crash would make a job on its last attempt dead, and releases cannot share a request.
+            let is_queued = outcome.as_ref().is_some_and(Outcome::is_result) && !claim.is_last_attempt() && self.pipeline.queues_reports();
+            let mut end = pin!(self.end(claim, outcome, !is_queued && !self.pipeline.has_waiting()));
+            // The report is sent even while the queue is full, but keeps its slot until there is room.
+            tokio::select! {
+                biased;
+                _pending = self.pipeline.queue_report(), if is_queued => {
+                    self.leave_slot();
+                    end.await;
+                    return;
+                }
+                claimed = &mut end => next = claimed,
+            }
         }
+        self.leave_slot();
     }
 
     /// Runs the handler and uploads its log. Returns `None` if the handler was cancelled or did not start.
-    pub(super) async fn attempt(&self, claim: &Arc<Claim>) -> Option<Outcome> {
+    async fn attempt(&self, claim: &Arc<Claim>) -> Option<Outcome> {
+        // After the process was suspended, a slot can become free before any heartbeat has detected the loss.
+        claim.lose_if_expired();
         // The answer and the closing may have crossed.
-        let outcome = if self.is_claiming() { uploading(&self.client, &self.options.label, claim, self.handle(claim)).await } else { None };
+        if !self.is_claiming() || claim.is_lost() {
+            return None;
+        }
+        let started = Instant::now();
+        let outcome = uploading(&self.client, &self.options.label, claim, self.handle(claim)).await;
+        self.pipeline.record_run(started.into_std());
         // Even after a cancellation: the next attempt would repeat the work of an invalid step.
         outcome.map_or_else(|| claim.steps.fatal_outcome(), |outcome| Some(claim.final_outcome(outcome)))
     }
 
     /// Reports the outcome or releases the claim. Returns the job that the report claimed, if any.
-    pub(super) async fn end(&self, claim: Kept, outcome: Option<Outcome>) -> Option<Received> {
+    async fn end(self: &Arc<Self>, claim: Kept, outcome: Option<Outcome>, claim_next: bool) -> Option<Kept> {
         match outcome {
             None => self.release(claim, None).await,
             Some(Outcome(Report::Postponement { delay_seconds })) => self.release(claim, Some(delay_seconds)).await,
             Some(outcome) => match claim.begin_end() {
-                Ok(()) => return self.report(claim, outcome).await,
+                Ok(()) => return self.report(claim, outcome, claim_next).await,
                 Err(why) => self.end_lost(&claim, why),
             },
         }
@@ -323,9 +372,9 @@ impl Session {
         None
     }
 
-    /// Takes the next job with the answer, unless the worker closes or has a pipeline.
-    async fn report(&self, claim: Kept, outcome: Outcome) -> Option<Received> {
-        let next_id = (self.pipeline.is_none() && self.is_claiming()).then(request_id);
+    /// With `claim_next`, returns the next job for the slot, unless the worker is closing.
+    async fn report(self: &Arc<Self>, claim: Kept, outcome: Outcome, claim_next: bool) -> Option<Kept> {
+        let next_id = (claim_next && self.is_claiming()).then(request_id);
         let next = next_id.as_ref().map(|id| ClaimNext::new(&self.options.queues).lease_seconds(self.options.lease_seconds as i32).request_id(id));
         let sent = Instant::now();
         let job = Arc::clone(&claim.job);
@@ -339,13 +388,13 @@ impl Session {
             Fate::Unknown => Event::Unknown(job, outcome),
         });
         if let Fate::Answered(next) = fate {
-            return next.map(|job| Received { job: *job, late: sent.elapsed() > self.lease / 3 });
+            return next.map(|job| self.keep(*job, sent.elapsed() > self.lease / 3));
         }
         // Nobody heard the answer: ask under the same id, which claims a job if the report did not. A refusal the next claim will hear too.
-        self.claim(self.request(next_id?, 0, 1), sent).await.ok()?.pop()
+        self.claim(next_id?, 0, ClaimSize::ONE, sent).await.ok()?.pop()
     }
 
-    pub(super) async fn release(&self, claim: Kept, delay_seconds: Option<i32>) {
+    async fn release(&self, claim: Kept, delay_seconds: Option<i32>) {
         let job = Arc::clone(&claim.job);
         if let Err(why) = claim.begin_end() {
             return self.end_lost(&claim, why);
@@ -366,7 +415,7 @@ impl Session {
     }
 
     /// `None` when the worker closes first.
-    pub(super) async fn until_closed<T>(&self, work: impl IntoFuture<Output = T>) -> Option<T> {
+    async fn until_closed<T>(&self, work: impl IntoFuture<Output = T>) -> Option<T> {
         tokio::select! {
             biased;
             () = self.reached(Phase::Closing) => None,

@@ -18,5 +18,6 @@ mod steps;
 mod support;
 mod typed;
 mod values;
+mod window;
 mod worker;
 mod your_handler;
