@@ -144,6 +144,9 @@ public final class JavaDriver {
     running.put(job.id(), mine);
     tell(event("claimed").put("job_id", job.id()).put("attempts", job.attempts()).put("fencing_token", job.attempts()));
     try {
+      if (start.path("quick").asBoolean() && !Boolean.TRUE.equals(job.payload().get("hold"))) {
+        return Outcome.passed(null);
+      }
       JsonNode order = next(mine, start);
       for (; List.of("burn", "step", "children", "step_beside_children").contains(order.get("do").asText()); order = next(mine, start)) {
         if (order.get("do").asText().equals("burn")) {

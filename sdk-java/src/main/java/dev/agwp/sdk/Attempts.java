@@ -17,14 +17,14 @@ final class Attempts {
   private final Claims claims;
   private final Reports reports;
   private final BooleanSupplier claimsNoMore;
-  private final BooleanSupplier isPaused;
+  private final BooleanSupplier wantsNextJob;
   private final ThreadLocal<Boolean> isOfAHandler = ThreadLocal.withInitial(() -> false);
   /** Outcomes of which the listener has not heard yet what became of them. */
   private final Map<Claim, Outcome> underWay = new ConcurrentHashMap<>();
   private final AtomicBoolean draining = new AtomicBoolean();
 
   Attempts(JobHandler handler, WorkerOptions options, WorkerListener listener, Claims claims, Reports reports, BooleanSupplier claimsNoMore,
-      BooleanSupplier isPaused) {
+      BooleanSupplier wantsNextJob) {
     // While the worker drains, an exception is most likely its own interrupt, and the job is released.
     GuardedHandler guarded = new GuardedHandler(handler, () -> options.logStackTraces() && !draining.get());
     runner = new HandlerRunner(claim -> {
@@ -36,7 +36,7 @@ final class Attempts {
     this.claims = claims;
     this.reports = reports;
     this.claimsNoMore = claimsNoMore;
-    this.isPaused = isPaused;
+    this.wantsNextJob = wantsNextJob;
   }
 
   /** The outcome that the server has taken; null when it has taken none. */
@@ -52,44 +52,37 @@ final class Attempts {
     return report.result() == Reports.Result.TAKEN ? report.outcome() : null;
   }
 
-  /** And on each claim that the report of the one before is given. */
-  void workOn(Claim first) {
+  /** Runs a claim that may have waited for its slot, and each next job that a report claims for the slot. */
+  void workOn(Claim first, Batching batching, ReportQueue queue) {
+    if (!first.mayStart()) {
+      release(first);
+      return;
+    }
     Claim claim = first;
     while (claim != null) {
       Outcome outcome = work(claim);
-      if (outcome != null && outcome.postponement() != null) {
+      if (outcome == null) {
+        return;
+      }
+      if (outcome.postponement() != null) {
         claims.releaseEnding(claim, outcome.postponement());
         return;
       }
-      claim = outcome == null ? null : reportAndClaim(claim, outcome);
+      if (batching.freesSlotEarly(claim)) {
+        reportInBackground(claim, outcome, queue);
+        return;
+      }
+      claim = reportAndClaim(claim, outcome);
     }
   }
 
-  /**
-   * Runs a claim that may have waited for its slot. Its report claims no next job.
-   *
-   * @param queue null if the slot waits for the report
-   */
-  void workOnPrefetched(Claim claim, ReportQueue queue) {
-    if (!claim.mayStart()) {
-      release(claim);
-      return;
-    }
-    if (queue == null) {
-      workOnOne(claim);
-      return;
-    }
-    Outcome outcome = work(claim);
-    if (outcome != null && outcome.postponement() != null) {
-      claims.releaseEnding(claim, outcome.postponement());
-    } else if (outcome != null) {
-      underWay.put(claim, outcome);
-      queue.start(() -> reports.reportAsync(claim, outcome).thenAccept(report -> {
-        // A listener that closes the worker must not wait for this report.
-        isOfAHandler.set(true);
-        notifyListener(claim, report);
-      }));
-    }
+  private void reportInBackground(Claim claim, Outcome outcome, ReportQueue queue) {
+    underWay.put(claim, outcome);
+    queue.start(() -> reports.reportAsync(claim, outcome).thenAccept(report -> {
+      // A listener that closes the worker must not wait for this report.
+      isOfAHandler.set(true);
+      notifyListener(claim, report);
+    }));
   }
 
   /** Releases a claim whose handler has not started, or notifies the listener that the claim is lost. */
@@ -124,9 +117,9 @@ final class Attempts {
     });
   }
 
-  /** Reports and takes the next job in one call; null when there is none, or the worker is paused or claims no more. */
+  /** Reports and takes the next job in one call; null when there is none, or the worker wants none. */
   private Claim reportAndClaim(Claim claim, Outcome outcome) {
-    if (claimsNoMore.getAsBoolean() || isPaused.getAsBoolean()) {
+    if (!wantsNextJob.getAsBoolean()) {
       report(claim, outcome, null);
       return null;
     }

@@ -184,6 +184,12 @@ final class Claim {
     return job.getAttempts();
   }
 
+  boolean isLastAttempt() {
+    // An old server has no attempts_used.
+    long used = job.getAttemptsUsed() == null ? job.getAttempts() : job.getAttemptsUsed();
+    return job.getMaxAttempts() != null && used >= job.getMaxAttempts();
+  }
+
   synchronized void progress(int newPercent, String newMessage) {
     percent = newPercent;
     message = newMessage == null ? message : newMessage;
@@ -191,9 +197,7 @@ final class Claim {
 
   /** Whether a handler may start. It reads the clock, because after a pause of the process no timer may have fired yet. */
   boolean mayStart() {
-    if (nanosUntilTimeout() <= 0) {
-      timeOut();
-    } else if (hasLeaseExpired()) {
+    if (hasLeaseExpired()) {
       lose("its lease expired before its handler could start");
     }
     return !isLost();

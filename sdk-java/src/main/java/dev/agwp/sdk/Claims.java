@@ -1,5 +1,6 @@
 package dev.agwp.sdk;
 
+import dev.agwp.sdk.Batching.Demand;
 import dev.agwp.sdk.model.ClaimJobRequest;
 import dev.agwp.sdk.model.ClaimJobResponse;
 import dev.agwp.sdk.model.ClaimNext;
@@ -17,7 +18,6 @@ import org.slf4j.LoggerFactory;
 /** Gets a worker its claims and hands them back. An answer that was lost strands no job: what it gave is asked for again by its request id. */
 final class Claims {
   private static final Logger LOG = LoggerFactory.getLogger(Claims.class);
-  private static final int MAX_JOBS_PER_CLAIM = 1_000;
   private static final int UNAVAILABLE_PAUSE_MS_MAX = 5_000;
   /** A worker that does not let the server wait must not keep it busy. */
   private static final long EMPTY_CLAIMS_APART_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
@@ -42,15 +42,17 @@ final class Claims {
   }
 
   /**
-   * Waits for jobs as long as the server was asked to.
+   * Waits for jobs as long as the server was asked to. A request that only claims ahead does not wait.
    *
    * @throws InterruptedException when the worker claims no more; what was given until then is handed back
    */
-  List<Claim> claim(int jobsMax) throws InterruptedException {
+  List<Claim> claim(Demand demand) throws InterruptedException {
     long sentNanos = System.nanoTime();
-    ClaimJobRequest request = request(UUID.randomUUID().toString()).waitSeconds(options.waitSeconds()).maxJobs(Math.min(jobsMax, MAX_JOBS_PER_CLAIM));
+    boolean hasFreeSlot = demand.now() > 0;
+    ClaimJobRequest request = request(UUID.randomUUID().toString()).waitSeconds(hasFreeSlot ? options.waitSeconds() : 0)
+        .maxJobs(hasFreeSlot ? demand.now() : null).maxJobsAhead(demand.ahead() > 0 ? demand.ahead() : null);
     List<Claim> claims = untilAnswered(request, sentNanos);
-    if (claims.isEmpty()) {
+    if (claims.isEmpty() && hasFreeSlot) {
       new CountDownLatch(1).await(sentNanos + EMPTY_CLAIMS_APART_NANOS_MIN - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
     return claims;
@@ -122,7 +124,7 @@ final class Claims {
   private void takeBack(ClaimJobRequest request) {
     Thread.interrupted();
     try {
-      for (Job job : client.withinOneTimeout().claimJob(request.waitSeconds(0))) {
+      for (Job job : client.withinOneTimeout().claimJob(request.waitSeconds(0).maxJobs(1).maxJobsAhead(null))) {
         release(held(job, false));
       }
     } catch (AgwpException unreachable) {

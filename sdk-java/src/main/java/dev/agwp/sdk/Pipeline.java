@@ -1,74 +1,89 @@
 package dev.agwp.sdk;
 
+import dev.agwp.sdk.Batching.Demand;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
- * Runs the claims of a worker with prefetch or asynchronous completion, in order. A slot is a thread that runs claims until none is waiting. Slots
- * start one after another, and only while claims are waiting, so quick handlers need few thread switches.
+ * Runs a worker's claims in order, and signals when to claim more. A slot is a thread that runs claims until none is waiting. Slots start one after
+ * another, and only while claims are waiting, so quick handlers need few thread switches.
  */
 @NullMarked
 final class Pipeline {
+  /** Without a pause, the jobs that were released for lack of a thread would be claimed again immediately. */
+  private static final long PAUSE_WITHOUT_THREADS_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private final int concurrency;
-  private final Prefetch prefetch;
+  private final Batching batching;
+  private final ReportQueue reports;
   private final Executor threads;
   private final Consumer<Claim> work;
+  private final Consumer<Claim> withoutThread;
   private final Queue<Claim> waiting = new ArrayDeque<>();
   /** Slots that are running a handler or are blocked on its report. */
   private int busySlots;
   private boolean slotStarting;
   private boolean stopped;
+  private boolean backlog;
+  private boolean awaitsDemand;
+  private long claimsResumeNanos = System.nanoTime();
 
-  /** How far a worker claims ahead. Called with the pipeline's monitor held. */
-  interface Prefetch {
-    /** Returns how many claims may be running or waiting beyond the concurrency. It is negative while too many reports are pending. */
-    int jobs();
-
-    /** Returns the room, at least 1, that is worth a request. */
-    default int minClaim() {
-      return 1;
-    }
-  }
-
-  Pipeline(int concurrency, Prefetch prefetch, Executor threads, Consumer<Claim> work) {
+  /** @param withoutThread receives each claim for which no slot could be started, and may block */
+  Pipeline(int concurrency, Batching batching, ReportQueue reports, Executor threads, Consumer<Claim> work, Consumer<Claim> withoutThread) {
     this.concurrency = concurrency;
-    this.prefetch = prefetch;
+    this.batching = batching;
+    this.reports = reports;
     this.threads = threads;
     this.work = work;
+    this.withoutThread = withoutThread;
   }
 
-  /** Waits until the worker may hold more claims, and returns how many. */
-  synchronized int awaitRoom() throws InterruptedException {
-    int room = room();
-    for (; room < prefetch.minClaim(); room = room()) {
-      wait();
+  /** Waits until a claim request is due. Only one thread may call this method. */
+  synchronized Demand awaitDemand() throws InterruptedException {
+    while (true) {
+      long pauseNanos = claimsResumeNanos - System.nanoTime();
+      Demand demand = demand();
+      if (pauseNanos > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, pauseNanos);
+      } else if (demand == null) {
+        awaitsDemand = true;
+        wait();
+      } else {
+        return demand;
+      }
     }
-    return room;
   }
 
-  private int room() {
-    return concurrency + prefetch.jobs() - busySlots - waiting.size();
+  /** Wakes {@link #awaitDemand} only if a request is due, which saves a thread switch for most jobs. */
+  synchronized void checkDemand() {
+    if (awaitsDemand && demand() != null) {
+      awaitsDemand = false;
+      notifyAll();
+    }
   }
 
-  /** Notifies the pipeline that {@link Prefetch#jobs} may have grown. */
-  synchronized void prefetchChanged() {
-    notifyAll();
+  private @Nullable Demand demand() {
+    return batching.demand(busySlots + waiting.size(), reports.pending(), backlog);
   }
 
-  /** Queues claims. Returns those that nothing would run, because the pipeline has no slot and can start none. */
-  synchronized List<Claim> add(List<Claim> claims) {
-    waiting.addAll(claims);
+  /** @param hasJobsAhead whether the response had more jobs than were requested for free slots */
+  void add(List<Claim> claims, boolean hasJobsAhead) {
+    synchronized (this) {
+      waiting.addAll(claims);
+      backlog = hasJobsAhead;
+    }
     startSlot();
-    return busySlots == 0 && !slotStarting && !stopped ? removeWaiting() : List.of();
+  }
+
+  synchronized boolean hasWaiting() {
+    return !waiting.isEmpty();
   }
 
   /** Starts no further claim. */
@@ -83,37 +98,47 @@ final class Pipeline {
     return unstarted;
   }
 
-  /** Removes the waiting claims that match, and passes each to an action that must not block. Does nothing after {@link #stop}. */
-  synchronized void removeWaiting(Predicate<Claim> matches, Consumer<Claim> action) {
-    Map<Boolean, List<Claim>> byMatch = waiting.stream().collect(Collectors.partitioningBy(claim -> !stopped && matches.test(claim)));
-    waiting.clear();
-    waiting.addAll(byMatch.getOrDefault(false, List.of()));
-    byMatch.getOrDefault(true, List.of()).forEach(action);
-    notifyAll();
+  /** Removes the claims that have waited this long, and passes each to an action that must not block. Does nothing after {@link #stop}. */
+  synchronized void removeOlderThan(long nanos, Consumer<Claim> action) {
+    while (!stopped && !waiting.isEmpty() && waiting.element().ageNanos() >= nanos) {
+      action.accept(waiting.remove());
+    }
+    checkDemand();
   }
 
-  // Called with the monitor held.
   private void startSlot() {
-    if (slotStarting || stopped || waiting.isEmpty() || busySlots == concurrency) {
-      return;
+    synchronized (this) {
+      if (slotStarting || stopped || waiting.isEmpty() || busySlots == concurrency) {
+        return;
+      }
+      slotStarting = true;
     }
     try {
       threads.execute(this::runSlot);
-      slotStarting = true;
     } catch (RejectedExecutionException | OutOfMemoryError closedOrNoThread) {
-      // The busy slots run the waiting claims; add() returns them if there is none.
+      abortStart().forEach(withoutThread);
     }
+  }
+
+  /** Returns every waiting claim, because those for the free slots must not wait for the busy ones. */
+  private synchronized List<Claim> abortStart() {
+    slotStarting = false;
+    claimsResumeNanos = System.nanoTime() + PAUSE_WITHOUT_THREADS_NANOS;
+    notifyAll();
+    return stopped ? List.of() : removeWaiting();
   }
 
   private void runSlot() {
     Claim claim = first();
     try {
       for (; claim != null; claim = next()) {
+        startSlot();
         work.accept(claim);
       }
     } finally {
       if (claim != null) {
-        replaceFailedSlot();
+        freeSlot();
+        startSlot();
       }
     }
   }
@@ -124,15 +149,13 @@ final class Pipeline {
   }
 
   private synchronized @Nullable Claim next() {
-    busySlots--;
-    notifyAll();
+    freeSlot();
     return take();
   }
 
-  private synchronized void replaceFailedSlot() {
+  private synchronized void freeSlot() {
     busySlots--;
-    notifyAll();
-    startSlot();
+    checkDemand();
   }
 
   // Called with the monitor held.
@@ -140,7 +163,6 @@ final class Pipeline {
     Claim claim = stopped || busySlots == concurrency ? null : waiting.poll();
     if (claim != null) {
       busySlots++;
-      startSlot();
     }
     return claim;
   }

@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.sdk.internal.ApiClient;
 import dev.agwp.sdk.model.ClaimNext;
 import dev.agwp.sdk.model.CompleteJobRequest;
+import dev.agwp.sdk.model.CompleteJobsRequest;
 import dev.agwp.sdk.model.FailJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.model.JobCompletion;
 import dev.agwp.sdk.model.JobFailure;
+import dev.agwp.sdk.model.JobResult;
 import dev.agwp.sdk.model.ReleaseJobRequest;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -16,10 +18,12 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -48,11 +52,38 @@ final class Reports {
    * What came of a report.
    *
    * @param outcome the one that was reported: not the handler's when the server refused that
-   * @param answer null when none was heard, or it was a refusal; what became of the report was found out by reading the job
+   * @param answer null when none was heard, or it was a refusal; what became of the report was found out by reading the job. It may also be
+   *     null for a report that claimed no next job
    */
   record Report(Result result, Outcome outcome, Job answer) {}
 
   private record Known(Result result, Job answer) {}
+
+  /**
+   * A completion or a failure report whose first try has started.
+   *
+   * @param share starts a try, as {@link SharedCalls#submit} does
+   * @param wasTaken whether the job's state shows that the server has applied the report
+   */
+  private record Delivery(
+      CompletableFuture<JobResult> firstTry, Supplier<CompletableFuture<JobResult>> share, Supplier<Job> sendAlone, Predicate<Job> wasTaken) {
+    static Delivery start(Supplier<CompletableFuture<JobResult>> share, Supplier<Job> sendAlone, Predicate<Job> wasTaken) {
+      return new Delivery(share.get(), share, sendAlone, wasTaken);
+    }
+
+    /** Returns a function that waits for the first try, and makes another try at each further call. */
+    Supplier<Job> tries() {
+      AtomicBoolean isFirst = new AtomicBoolean(true);
+      return () -> {
+        try {
+          JobResult result = (isFirst.getAndSet(false) ? firstTry : share.get()).join();
+          return result == null ? sendAlone.get() : result.getJob();
+        } catch (CompletionException failed) {
+          throw (AgwpException) failed.getCause();
+        }
+      };
+    }
+  }
 
   private final AgwpClient client;
   private final int leaseSeconds;
@@ -63,14 +94,19 @@ final class Reports {
   Reports(AgwpClient client, int leaseSeconds) {
     this.client = client;
     this.leaseSeconds = leaseSeconds;
-    completions = new SharedCalls<>(each -> client.completeJob(each.getJobId(), each.getCompletion()), client::completeJobs, leaseSeconds);
+    completions = new SharedCalls<>(each -> client.completeJob(each.getJobId(), each.getCompletion()),
+        all -> client.completeJobs(new CompleteJobsRequest().completions(all).omitJobs(true)).getResults(), leaseSeconds);
     failures = new SharedCalls<>(each -> client.failJob(each.getJobId(), each.getFailure()), client::failJobs, leaseSeconds);
   }
 
   /** @param next what the worker is ready to do next; null for nothing */
   Report report(Claim claim, Outcome outcome, ClaimNext next) {
+    return finish(claim, outcome, next, start(claim, outcome, next));
+  }
+
+  private Report finish(Claim claim, Outcome outcome, ClaimNext next, Delivery delivery) {
     try {
-      return reportAsIs(claim, outcome, next);
+      return await(claim, outcome, delivery);
     } catch (AgwpException refused) {
       // The outcome itself was refused, for example a summary that is too long. Silence would leave the job to its lease.
       return reportRefusal(claim, outcome.refused(refused.getMessage()), next);
@@ -79,58 +115,52 @@ final class Reports {
     }
   }
 
-  /**
-   * Like {@link #report} without a next job, and without blocking. A small completion that is accepted at the first try needs no thread of its own.
-   * Any other report goes through {@link #report}, which is safe because completions are idempotent.
-   */
+  /** Like {@link #report} without a next job, and without blocking. A small report that is accepted at the first try needs no thread of its own. */
   CompletableFuture<Report> reportAsync(Claim claim, Outcome outcome) {
     // The next handler may reuse the result map before this report is sent.
-    Outcome snapshot = outcome.snapshot();
-    CompleteJobRequest request = snapshot.completion();
-    CompletableFuture<Job> firstTry = request == null ? CompletableFuture.completedFuture(null) : submitIfSmall(claim, request);
-    return firstTry.exceptionally(failed -> null).thenCompose(job -> {
-      if (job == null) {
-        return CompletableFuture.supplyAsync(() -> report(claim, snapshot, null), reporters)
-            .thenApply(report -> report.outcome() == snapshot ? new Report(report.result(), outcome, report.answer()) : report);
+    Delivery delivery = start(claim, outcome.snapshot(), null);
+    return delivery.firstTry().exceptionally(failed -> null).thenCompose(accepted -> {
+      if (accepted == null) {
+        return CompletableFuture.supplyAsync(() -> finish(claim, outcome, null, delivery), reporters);
       }
       claim.end();
-      return CompletableFuture.completedFuture(new Report(Result.TAKEN, outcome, job));
+      return CompletableFuture.completedFuture(new Report(Result.TAKEN, outcome, accepted.getJob()));
     });
-  }
-
-  private CompletableFuture<Job> submitIfSmall(Claim claim, CompleteJobRequest request) {
-    request.worker(claim.label()).fencingToken(claim.fencingToken());
-    int evidence = evidenceBytes(request);
-    return evidence > SHARED_BYTES_MAX ? CompletableFuture.completedFuture(null)
-        : completions.submit(new JobCompletion().jobId(claim.job().getJobId()).completion(request), evidence + textBytes(request));
   }
 
   private Report reportRefusal(Claim claim, Outcome refusal, ClaimNext next) {
     try {
-      return reportAsIs(claim, refusal, next);
+      return await(claim, refusal, start(claim, refusal, next));
     } catch (AgwpException refusedToo) {
       LOG.warn("job {}: {}; the lease will expire: {}", claim.job().getJobId(), refusal.text(), refusedToo.getMessage());
       return new Report(Result.UNKNOWN, refusal, null);
     }
   }
 
-  private Report reportAsIs(Claim claim, Outcome outcome, ClaimNext next) {
-    CompleteJobRequest completion = outcome.completion();
-    Known known = completion == null
-        ? fail(claim, outcome.failure().claimNext(next)) : complete(claim, completion.claimNext(next));
+  private Report await(Claim claim, Outcome outcome, Delivery delivery) {
+    Known known = outcomeKnown(claim, delivery.tries(), delivery.wasTaken());
     return new Report(known.result(), outcome, known.answer());
   }
 
-  private Known complete(Claim claim, CompleteJobRequest request) {
+  private Delivery start(Claim claim, Outcome outcome, ClaimNext next) {
+    CompleteJobRequest completion = outcome.completion();
+    return completion == null ? fail(claim, outcome.failure().claimNext(next)) : complete(claim, completion.claimNext(next));
+  }
+
+  private Delivery complete(Claim claim, CompleteJobRequest request) {
     request.worker(claim.label()).fencingToken(claim.fencingToken());
-    String digest = request.getAttestation() == null ? null : "sha256:" + sha256(request.getAttestation().getBody());
     JobCompletion completion = new JobCompletion().jobId(claim.job().getJobId()).completion(request);
     int evidence = evidenceBytes(request);
-    return outcomeKnown(claim,
-        () -> evidence > SHARED_BYTES_MAX ? client.completeJob(completion.getJobId(), request)
-            : completions.send(completion, evidence + textBytes(request)),
+    return Delivery.start(
+        () -> evidence > SHARED_BYTES_MAX ? CompletableFuture.completedFuture(null)
+            : completions.submit(completion, evidence + textBytes(request), request.getClaimNext() != null, claim.isLastAttempt()),
+        () -> client.completeJob(completion.getJobId(), request),
         now -> JobState.SUCCEEDED.equals(now.getState()) && isOfHolder(claim, now)
-            && request.getOutcome().getValue().equals(now.getOutcome()) && Objects.equals(digest, now.getAttestationDigest()));
+            && request.getOutcome().getValue().equals(now.getOutcome()) && Objects.equals(attestationDigest(request), now.getAttestationDigest()));
+  }
+
+  private static String attestationDigest(CompleteJobRequest request) {
+    return request.getAttestation() == null ? null : "sha256:" + sha256(request.getAttestation().getBody());
   }
 
   private static int textBytes(CompleteJobRequest request) {
@@ -151,10 +181,12 @@ final class Reports {
     }
   }
 
-  private Known fail(Claim claim, FailJobRequest request) {
+  private Delivery fail(Claim claim, FailJobRequest request) {
     request.worker(claim.label()).fencingToken(claim.fencingToken());
     JobFailure failure = new JobFailure().jobId(claim.job().getJobId()).failure(request);
-    return outcomeKnown(claim, () -> failures.send(failure, textBytes(request.getReason()) + textBytes(request.getMessage())),
+    int bytes = textBytes(request.getReason()) + textBytes(request.getMessage());
+    return Delivery.start(() -> failures.submit(failure, bytes, request.getClaimNext() != null, claim.isLastAttempt()),
+        () -> client.failJob(failure.getJobId(), request),
         now -> !JobState.CLAIMED.equals(now.getState()) && now.getAttempts().equals(claim.job().getAttempts())
             && now.getLastError() != null && request.getReason().equals(now.getLastError().getReason()));
   }

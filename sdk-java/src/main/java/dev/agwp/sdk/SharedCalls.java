@@ -6,7 +6,6 @@ import dev.agwp.sdk.model.JobResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -14,18 +13,20 @@ import java.util.function.Function;
 
 /**
  * Sends reports of one kind, those that wait at the same moment in one call (ADR-0030). One that finds none under way is sent at once;
- * those that come meanwhile go together when it is answered, or after 10 ms: none waits for the lost answer to another.
+ * those that come meanwhile go together when it is answered, or after 10 to 80 ms: none waits for the lost answer to another. The report of
+ * a last attempt never waits.
  *
  * @param <R> a report with the id of its job
  */
 final class SharedCalls<R> {
   private static final int MAX_REPORTS_PER_CALL = 1_000;
+  private static final int MAX_NEXT_CLAIMS_PER_CALL = 100;
   /** A call accepts no further report at this size, so that it stays well below the server's body limit. */
   private static final int FULL_CALL_BYTES = 1024 * 1024;
   private static final int PAYLOAD_TOO_LARGE = 413;
   /** Doubled for each further call under way: a server that is slow since it has much to do gets fewer and fuller ones. */
   private static final long WAIT_MS_MAX = 10;
-  private static final int DOUBLED_MAX = 6;
+  private static final int DOUBLED_MAX = 3;
   private static final String UNAVAILABLE = "unavailable";
 
   private final Function<R, Job> one;
@@ -35,9 +36,11 @@ final class SharedCalls<R> {
   private final ExecutorService senders = Executors.newCachedThreadPool(Threads.named("agwp-report"));
   private final List<Waiting<R>> waiting = new ArrayList<>();
   private int sending;
+  /** Whether a sender is about to collect the waiting reports. */
+  private boolean starting;
 
   /** @param answer null for a report that is to be sent alone */
-  private record Waiting<R>(R report, int bytes, CompletableFuture<Job> answer) {}
+  private record Waiting<R>(R report, int bytes, boolean claimsNext, CompletableFuture<JobResult> answer) {}
 
   /**
    * @param one sends a report alone
@@ -49,37 +52,24 @@ final class SharedCalls<R> {
     callsForMany = new CallsForMany(leaseSeconds);
   }
 
-  /** Answers and throws as the call for one does. */
-  Job send(R report, int bytes) {
-    Job job = shared(report, bytes);
-    return job != null ? job : one.apply(report);
-  }
-
   /**
    * Adds a report to the next call without waiting. The future's value is null if the report was not sent and must be sent alone.
    *
    * @param bytes the approximate size of the report's variable parts
+   * @param urgent whether the call starts immediately, even while others are in flight
    */
-  CompletableFuture<Job> submit(R report, int bytes) {
+  CompletableFuture<JobResult> submit(R report, int bytes, boolean claimsNext, boolean urgent) {
     if (!callsForMany.areTried()) {
       return CompletableFuture.completedFuture(null);
     }
-    Waiting<R> mine = new Waiting<>(report, bytes, new CompletableFuture<>());
-    add(mine);
+    Waiting<R> mine = new Waiting<>(report, bytes, claimsNext, new CompletableFuture<>());
+    add(mine, urgent);
     return mine.answer();
   }
 
-  private Job shared(R report, int bytes) {
-    try {
-      return submit(report, bytes).join();
-    } catch (CompletionException failed) {
-      throw (AgwpException) failed.getCause();
-    }
-  }
-
-  private synchronized void add(Waiting<R> mine) {
+  private synchronized void add(Waiting<R> mine, boolean urgent) {
     waiting.add(mine);
-    if (sending == 0) {
+    if (sending == 0 || urgent) {
       begin();
     } else if (waiting.size() == 1) {
       long waitMs = WAIT_MS_MAX << Math.min(sending - 1, DOUBLED_MAX);
@@ -95,8 +85,12 @@ final class SharedCalls<R> {
 
   // Called with the monitor held.
   private void begin() {
+    if (starting) {
+      return;
+    }
     try {
       senders.execute(this::sendNext);
+      starting = true;
       sending++;
     } catch (OutOfMemoryError noThread) {
       waiting.forEach(each -> each.answer().complete(null));
@@ -116,10 +110,12 @@ final class SharedCalls<R> {
   }
 
   private synchronized List<Waiting<R>> next() {
+    starting = false;
     int maxCount = Math.min(MAX_REPORTS_PER_CALL, waiting.size());
     int count = 0;
-    for (int bytes = 0; count < maxCount && bytes < FULL_CALL_BYTES; count++) {
+    for (int bytes = 0, nextClaims = 0; count < maxCount && bytes < FULL_CALL_BYTES && nextClaims < MAX_NEXT_CLAIMS_PER_CALL; count++) {
       bytes += waiting.get(count).bytes();
+      nextClaims += waiting.get(count).claimsNext() ? 1 : 0;
     }
     List<Waiting<R>> longest = waiting.subList(0, count);
     List<Waiting<R>> next = List.copyOf(longest);
@@ -140,7 +136,7 @@ final class SharedCalls<R> {
   private void sendTogether(List<Waiting<R>> reports) {
     try {
       if (reports.size() == 1) {
-        reports.get(0).answer().complete(one.apply(reports.get(0).report()));
+        reports.get(0).answer().complete(new JobResult().job(one.apply(reports.get(0).report())));
       } else if (!reports.isEmpty()) {
         List<JobResult> results = many.apply(reports.stream().map(Waiting::report).toList());
         for (int i = 0; i < reports.size(); i++) {
@@ -162,11 +158,13 @@ final class SharedCalls<R> {
     }
   }
 
-  private static void tell(CompletableFuture<Job> answer, JobResult result) {
+  private static void tell(CompletableFuture<JobResult> answer, JobResult result) {
     Error error = result.getError();
-    if (error == null || UNAVAILABLE.equals(error.getCode())) {
+    if (error == null) {
+      answer.complete(result);
+    } else if (UNAVAILABLE.equals(error.getCode())) {
       // A database that could not be reached is no verdict on the report.
-      answer.complete(result.getJob());
+      answer.complete(null);
     } else {
       answer.completeExceptionally(AgwpException.of(error));
     }

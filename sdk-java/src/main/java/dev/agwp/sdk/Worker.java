@@ -1,5 +1,6 @@
 package dev.agwp.sdk;
 
+import dev.agwp.sdk.Batching.Demand;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.time.Duration;
@@ -9,7 +10,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -29,20 +29,19 @@ public final class Worker implements AutoCloseable {
   private static final long RELEASE_WITHIN_SECONDS = 30;
   private static final Duration NO_LIMIT = ChronoUnit.FOREVER.getDuration();
   private static final long CLEANUP_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-  private static final long PAUSE_WITHOUT_THREADS_SECONDS = 1;
-  /** Each release is a request, and a claim of 1,000 jobs must be released well within their timeouts. */
+  /** With an adaptive prefetch, a job that has waited this long for a slot is released. */
+  private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /** Each release is a request, and 1,000 jobs may be waiting. */
   private static final int CONCURRENT_RELEASES = 64;
 
   private final WorkerOptions options;
   private final Heartbeats heartbeats;
   private final Claims claims;
   private final Attempts attempts;
-  private final Semaphore slots;
+  private final AdaptiveWindow window;
   private final ExecutorService handlers;
   private final Pipeline pipeline;
   private final ReportQueue reportQueue;
-  /** Null without {@link Builder#adaptiveBatching}. */
-  private final @Nullable AdaptivePrefetch adaptive;
   private final ExecutorService releasers = Threads.upTo(CONCURRENT_RELEASES, "agwp-release");
   private final CountDownLatch ended = new CountDownLatch(1);
   private final CountDownLatch hasClosed = new CountDownLatch(1);
@@ -59,15 +58,13 @@ public final class Worker implements AutoCloseable {
     Reports reports = new Reports(client, options.leaseSeconds());
     heartbeats = new Heartbeats(client, options.leaseSeconds());
     claims = new Claims(client, options, guarded, reports, heartbeats, this::claimsNoMore);
-    AdaptiveWindow window = new AdaptiveWindow(options.concurrency(), System::nanoTime);
-    attempts = new Attempts(options.adaptiveBatching() ? timed(handler, window) : handler, options, guarded, claims, reports, this::claimsNoMore,
-        () -> paused);
-    slots = new Semaphore(options.concurrency());
+    window = new AdaptiveWindow(options.concurrency(), System::nanoTime);
+    Batching batching = new Batching(options.concurrency(), options.prefetch(), options.maxPendingReports(), window);
+    reportQueue = new ReportQueue(batching.reportQueueSize(), this::reportEnded);
+    attempts = new Attempts(timed(handler, window), options, guarded, claims, reports, this::claimsNoMore, this::wantsNextJob);
     handlers = Threads.forHandlers();
-    reportQueue = new ReportQueue(options.reportQueueSize(), this::reportEnded);
-    adaptive = options.adaptiveBatching() ? new AdaptivePrefetch(window, reportQueue) : null;
-    pipeline = new Pipeline(options.concurrency(), adaptive == null ? options::prefetch : adaptive, handlers,
-        claim -> attempts.workOnPrefetched(claim, options.reportQueueSize() > 0 ? reportQueue : null));
+    pipeline = new Pipeline(options.concurrency(), batching, reportQueue, handlers, claim -> attempts.workOn(claim, batching, reportQueue),
+        this::handBack);
   }
 
   private static JobHandler timed(JobHandler handler, AdaptiveWindow window) {
@@ -82,9 +79,11 @@ public final class Worker implements AutoCloseable {
   }
 
   private void reportEnded() {
-    if (adaptive != null) {
-      pipeline.prefetchChanged();
-    }
+    pipeline.checkDemand();
+  }
+
+  private boolean wantsNextJob() {
+    return !claimsNoMore() && !paused && !pipeline.hasWaiting();
   }
 
   /**
@@ -107,9 +106,8 @@ public final class Worker implements AutoCloseable {
     private int leaseSeconds = LEASE_SECONDS_DEFAULT;
     private int waitSeconds = WAIT_SECONDS_DEFAULT;
     private int concurrency = 1;
-    private int prefetch;
-    private int maxPendingReports;
-    private boolean adaptiveBatching;
+    private @Nullable Integer prefetch;
+    private @Nullable Integer maxPendingReports;
     private int maxAbandonedHandlers;
     private boolean logStackTraces = true;
     private Duration grace = Duration.ofSeconds(10);
@@ -142,21 +140,22 @@ public final class Worker implements AutoCloseable {
     }
 
     /**
-     * Sizes {@link #prefetch} and {@link #maxPendingReports} from the measured duration of the handlers, and cannot be combined with them. Off by
-     * default. The worker claims about 0.1 s of work ahead, at most 1,000 jobs, and nothing if the handlers are slow. A job that has waited for a
-     * second, or for a tenth of its timeout, is released without using an attempt.
+     * Unsets {@link #prefetch} and {@link #maxPendingReports}, so that both follow the measured duration of the handlers. This is the default. While
+     * the handlers take less than 0.1 s, the worker claims about that much work ahead, at most 1,000 jobs, and reports results in the background. A
+     * job that has waited for a second is released without using an attempt.
      *
-     * <p>If the process is killed, each job that it held uses an attempt: up to 3,000 more than the concurrency. {@link Worker#runOne()} ignores this
-     * option.
+     * <p>If the process is killed, each job that it held uses an attempt, so no job is claimed ahead on its last attempt. {@link Worker#runOne()}
+     * claims nothing ahead.
      */
     public Builder adaptiveBatching() {
-      adaptiveBatching = true;
+      prefetch = null;
+      maxPendingReports = null;
       return this;
     }
 
     /**
-     * How many claimed jobs may wait for a free handler. 0..1000. Defaults to 0. Their leases are renewed and their timeouts run while they wait, and
-     * {@link Worker#close()} releases them. {@link Worker#runOne()} ignores this option.
+     * How many claimed jobs may wait for a free handler. 0..1000. {@linkplain #adaptiveBatching Adaptive} by default. Their leases are renewed while
+     * they wait, and {@link Worker#close()} releases them. {@link Worker#runOne()} ignores this option.
      */
     public Builder prefetch(int jobs) {
       prefetch = jobs;
@@ -164,10 +163,10 @@ public final class Worker implements AutoCloseable {
     }
 
     /**
-     * How many outcomes may await the server's acknowledgement while their handlers' slots run other jobs. 0..1000. Defaults to 0, with which a slot
-     * waits for its acknowledgement. The listener receives these outcomes on the threads that send them. {@link Worker#close()} waits for the
-     * outcomes for the grace period plus the cleanup timeout, or plus 30 seconds if there is none.
-     * {@link Worker#runOne()} ignores this option.
+     * How many outcomes may await the server's acknowledgement while their handlers' slots run other jobs. 0..1000.
+     * {@linkplain #adaptiveBatching Adaptive} by default. With 0, and on a job's last attempt, a slot waits for its acknowledgement. The listener
+     * receives the other outcomes on the threads that send them. {@link Worker#close()} waits for the outcomes for the grace period plus the cleanup
+     * timeout, or plus 30 seconds if there is none. {@link Worker#runOne()} ignores this option.
      */
     public Builder maxPendingReports(int reports) {
       maxPendingReports = reports;
@@ -224,7 +223,7 @@ public final class Worker implements AutoCloseable {
     public Worker handler(JobHandler handler) {
       return new Worker(client.lenient(),
           new WorkerOptions(label, queues, leaseSeconds, waitSeconds, concurrency, grace, cleanupTimeout, requireFencing, prefetch,
-              maxPendingReports, logStackTraces, maxAbandonedHandlers, adaptiveBatching),
+              maxPendingReports, logStackTraces, maxAbandonedHandlers),
           handler, listener);
     }
   }
@@ -266,11 +265,7 @@ public final class Worker implements AutoCloseable {
     begin();
     try {
       while (!closing) {
-        if (options.isPipelined()) {
-          claimForPipeline();
-        } else {
-          claimForFreeSlots();
-        }
+        claimForPipeline();
       }
     } catch (InterruptedException closed) {
       LOG.debug("interrupted; no more jobs will be claimed");
@@ -289,32 +284,21 @@ public final class Worker implements AutoCloseable {
     releasers.execute(() -> attempts.release(unstarted));
   }
 
-  private void claimForFreeSlots() throws InterruptedException {
-    slots.acquire();
-    awaitResumed();
-    int free = 1 + slots.drainPermits();
-    int taken = 0;
-    try {
-      taken = start(claims.claim(free));
-    } finally {
-      slots.release(free - taken);
-    }
-  }
-
   private void claimForPipeline() throws InterruptedException {
-    int room;
+    Demand demand;
     do {
       awaitResumed();
-      room = pipeline.awaitRoom();
+      demand = pipeline.awaitDemand();
     } while (paused && !closing);
-    List<Claim> claimed = claims.claim(room);
-    List<Claim> withoutThread = pipeline.add(claimed);
-    if (adaptive != null) {
-      adaptive.watch(claimed, pipeline, this::releaseLater);
-    }
-    withoutThread.forEach(this::handBack);
-    if (!withoutThread.isEmpty()) {
-      TimeUnit.SECONDS.sleep(PAUSE_WITHOUT_THREADS_SECONDS);
+    List<Claim> claimed = claims.claim(demand);
+    boolean hasJobsAhead = claimed.size() > demand.now();
+    pipeline.add(claimed, hasJobsAhead);
+    if (hasJobsAhead && options.prefetch() == null) {
+      // A timer that finds no waiting claim does nothing, so it need not be cancelled.
+      var unused = claimed.get(0).runIn(MAX_WAIT_NANOS, () -> pipeline.removeOlderThan(MAX_WAIT_NANOS, stale -> {
+        window.close();
+        releaseLater(stale);
+      }));
     }
   }
 
@@ -369,7 +353,7 @@ public final class Worker implements AutoCloseable {
     try {
       while (!closing) {
         awaitResumed();
-        List<Claim> claimed = claims.claim(1);
+        List<Claim> claimed = claims.claim(new Demand(1, 0));
         if (!claimed.isEmpty()) {
           return one(claimed.get(0));
         }
@@ -431,30 +415,6 @@ public final class Worker implements AutoCloseable {
       // close() has interrupted this thread to end the claim, not what its caller does next.
       Thread.interrupted();
     }
-  }
-
-  /** Answers how many were started. */
-  private int start(List<Claim> claimed) throws InterruptedException {
-    int started = 0;
-    for (Claim claim : claimed) {
-      try {
-        handlers.execute(() -> {
-          try {
-            attempts.workOn(claim);
-          } finally {
-            slots.release();
-          }
-        });
-        started++;
-      } catch (RejectedExecutionException | OutOfMemoryError closedOrNoThread) {
-        handBack(claim);
-      }
-    }
-    if (started < claimed.size() && !closing) {
-      // What was handed back would be claimed again at once.
-      TimeUnit.SECONDS.sleep(PAUSE_WITHOUT_THREADS_SECONDS);
-    }
-    return started;
   }
 
   private void handBack(Claim withoutThread) {

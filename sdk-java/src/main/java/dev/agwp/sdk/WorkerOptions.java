@@ -1,13 +1,14 @@
 package dev.agwp.sdk;
 
+import dev.agwp.sdk.nullness.Nullable;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** What a {@link Worker} was built with, checked against the contract's limits. */
+/** What a {@link Worker} was built with, checked against the contract's limits. A null size is adaptive. */
 record WorkerOptions(
     String label, List<String> queues, int leaseSeconds, int waitSeconds, int concurrency, Duration grace, Duration cleanupTimeout,
-    boolean requireFencing, int prefetch, int maxPendingReports, boolean logStackTraces, int maxAbandonedHandlers, boolean adaptiveBatching) {
+    boolean requireFencing, @Nullable Integer prefetch, @Nullable Integer maxPendingReports, boolean logStackTraces, int maxAbandonedHandlers) {
   private static final int LEASE_SECONDS_MAX = 86_400;
   private static final int WAIT_SECONDS_MAX = 60;
   private static final int CONCURRENCY_MAX = 1_000;
@@ -25,21 +26,12 @@ record WorkerOptions(
     range("leaseSeconds", leaseSeconds, 1, LEASE_SECONDS_MAX);
     range("waitSeconds", waitSeconds, 0, WAIT_SECONDS_MAX);
     range("concurrency", concurrency, 1, CONCURRENCY_MAX);
-    range("prefetch", prefetch, 0, QUEUED_MAX);
-    range("maxPendingReports", maxPendingReports, 0, QUEUED_MAX);
+    range("prefetch", prefetch == null ? 0 : prefetch, 0, QUEUED_MAX);
+    range("maxPendingReports", maxPendingReports == null ? 0 : maxPendingReports, 0, QUEUED_MAX);
     range("maxAbandonedHandlers", maxAbandonedHandlers, 0, CONCURRENCY_MAX);
-    require(!adaptiveBatching || prefetch + maxPendingReports == 0, "adaptiveBatching replaces prefetch and maxPendingReports; set neither");
     require(!grace.isNegative(), "grace must not be negative, got " + grace);
     require(!cleanupTimeout.isNegative(), "cleanupTimeout must not be negative, got " + cleanupTimeout);
     queues = List.copyOf(queues);
-  }
-
-  boolean isPipelined() {
-    return prefetch > 0 || reportQueueSize() > 0;
-  }
-
-  int reportQueueSize() {
-    return adaptiveBatching ? concurrency + AdaptiveWindow.WINDOWS_HELD * AdaptiveWindow.MAX_JOBS : maxPendingReports;
   }
 
   private static void range(String name, int value, int min, int max) {

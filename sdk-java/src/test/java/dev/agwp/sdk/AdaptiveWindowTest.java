@@ -2,7 +2,6 @@ package dev.agwp.sdk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.agwp.sdk.model.Job;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +19,7 @@ final class AdaptiveWindowTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"10, 1000", "10000, 80", "100000, 8", "1000000, 0"})
+  @CsvSource({"10, 1000", "10000, 80", "99000, 8", "100000, 0"})
   void window_holds_a_tenth_of_a_second_of_work(long handlerMicros, int jobs) {
     runHandlers(2_000, handlerMicros);
 
@@ -28,10 +27,12 @@ final class AdaptiveWindowTest {
   }
 
   @Test
-  void one_quick_job_does_not_open_the_whole_window() {
-    runHandlers(1, 10);
+  void window_opens_gradually_after_eight_runs() {
+    runHandlers(7, 10);
+    assertThat(window.jobs()).isZero();
 
-    assertThat(window.jobs()).isEqualTo(1);
+    runHandlers(1, 10);
+    assertThat(window.jobs()).isBetween(7, 8);
   }
 
   @Test
@@ -44,25 +45,15 @@ final class AdaptiveWindowTest {
   }
 
   @Test
-  void short_timeout_limits_the_window_and_the_wait() {
-    Job job = new Job().timeoutSeconds(2);
+  void closed_window_needs_eight_more_runs() {
     runHandlers(2_000, 10);
 
-    window.claimed(job);
+    window.close();
 
-    assertThat(window.jobs()).isEqualTo(100);
-    assertThat(Duration.ofNanos(AdaptiveWindow.maxWaitNanos(job))).hasMillis(200);
-    assertThat(Duration.ofNanos(AdaptiveWindow.maxWaitNanos(new Job().timeoutSeconds(3_600)))).hasSeconds(1);
-  }
-
-  @Test
-  void window_recovers_a_minute_after_the_last_short_timeout() {
-    window.claimed(new Job().timeoutSeconds(1));
-
-    now += Duration.ofMinutes(1).toNanos();
-    runHandlers(2_000, 10);
-
-    assertThat(window.jobs()).isEqualTo(1_000);
+    runHandlers(7, 10);
+    assertThat(window.jobs()).isZero();
+    runHandlers(1, 10);
+    assertThat(window.jobs()).isBetween(7, 8);
   }
 
   private void runHandlers(int count, long micros) {

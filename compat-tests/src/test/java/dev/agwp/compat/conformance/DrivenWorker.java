@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -47,7 +48,10 @@ abstract class DrivenWorker implements ConformanceTable.Column {
   static final String COMPLETE_MANY = "/v1/jobs/complete ";
   static final String HEARTBEAT_MANY = "/v1/jobs/heartbeat ";
   static final int REPORTS_OF_A_MOMENT = 10;
+  /** Well above the 100 ms below which a worker claims ahead. */
+  private static final Duration SLOW_HANDLER = Duration.ofMillis(400);
 
+  private static final ObjectMapper JSON = new ObjectMapper();
   private static final YAMLMapper YAML =
       YAMLMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
           .build();
@@ -131,6 +135,16 @@ abstract class DrivenWorker implements ConformanceTable.Column {
         .map(job -> job.getJobId()).toList();
   }
 
+  /** Enqueues the jobs with descending priorities, so that they are claimed in this order. */
+  List<String> enqueueInOrder(List<EnqueueJobRequest> requests) {
+    return client.enqueueJobs(IntStream.range(0, requests.size()).mapToObj(i -> requests.get(i).queue(queue).priority(-i)).toList()).stream()
+        .map(Job::getJobId).toList();
+  }
+
+  List<String> enqueueInOrder(int jobs) {
+    return enqueueInOrder(Stream.generate(EnqueueJobRequest::new).limit(jobs).toList());
+  }
+
   ObjectNode startAt(URI at, int leaseSeconds) {
     return Driver.start(at, LABEL, queue, leaseSeconds);
   }
@@ -151,6 +165,17 @@ abstract class DrivenWorker implements ConformanceTable.Column {
   JsonNode claimed(String jobId, int attempts) {
     return driver.await("claimed",
         event -> event.get("job_id").asText().equals(jobId) && event.get("attempts").asInt() == attempts);
+  }
+
+  /** Waits until the jobs have started, and lets their handlers run for so long that the worker does not batch adaptively. */
+  void runSlowly(List<String> jobs) {
+    jobs.forEach(jobId -> claimed(jobId, 1));
+    await().pollDelay(SLOW_HANDLER).until(() -> true);
+  }
+
+  /** The jobs of the driver's events of one kind, in order. */
+  List<String> jobsOf(String event) {
+    return driver.events().stream().filter(each -> each.get("event").asText().equals(event)).map(each -> each.get("job_id").asText()).toList();
   }
 
   void progress(String jobId, int percent, String message) {
@@ -194,6 +219,18 @@ abstract class DrivenWorker implements ConformanceTable.Column {
 
   List<String> bodies(String linePart) {
     return proxy.seen().stream().filter(request -> request.line().contains(linePart)).map(FaultProxy.Seen::body).toList();
+  }
+
+  List<JsonNode> jsonBodies(String linePart) {
+    return bodies(linePart).stream().map(DrivenWorker::json).toList();
+  }
+
+  private static JsonNode json(String body) {
+    try {
+      return JSON.readTree(body);
+    } catch (JsonProcessingException malformed) {
+      throw new UncheckedIOException(malformed);
+    }
   }
 
   void finishUntilReportsShareACall() {

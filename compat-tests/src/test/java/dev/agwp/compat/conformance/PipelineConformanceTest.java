@@ -16,8 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -28,14 +26,12 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Asynchronous completion and prefetch in every language. Each worker has a concurrency of 1. */
+/** The options prefetch and max_pending_reports in every language. Each worker has a concurrency of 1. */
 @ParameterizedClass
 @MethodSource("languages")
 @Execution(ExecutionMode.CONCURRENT)
 @Thorough
 public final class PipelineConformanceTest extends DrivenWorker {
-  private static final Pattern MAX_JOBS = Pattern.compile("\"max_jobs\": ?(\\d+)");
-
   /** What the proxy does with the completions that it has been holding. */
   private final CompletableFuture<Fault> heldCompletions = new CompletableFuture<>();
 
@@ -157,7 +153,7 @@ public final class PipelineConformanceTest extends DrivenWorker {
     start(startAt(proxy.uri(), 60).put("prefetch", 149));
 
     await().atMost(WITHIN).until(() -> client.getQueue(queue).getDepth().getClaimed() == 150);
-    assertThat(claimSizes()).containsExactly(150);
+    assertThat(claimSizes()).containsExactly("1+149");
   }
 
   @Test
@@ -167,7 +163,7 @@ public final class PipelineConformanceTest extends DrivenWorker {
     start(startAt(proxy.uri(), 4).put("prefetch", 2).put("grace_seconds", 30));
     claimed(jobs.get(0), 1);
     awaitHeartbeats(jobs.get(2), 4);
-    assertThat(started()).containsExactly(jobs.get(0));
+    assertThat(jobsOf("claimed")).containsExactly(jobs.get(0));
     assertThat(client.getJob(jobs.get(3)).getAttempts()).isZero();
 
     finish(jobs.get(0), "passed");
@@ -180,27 +176,55 @@ public final class PipelineConformanceTest extends DrivenWorker {
     finish(jobs.get(1), "passed");
     driver.await("closed");
     assertSucceededOnce(jobs.subList(0, 2));
-    assertThat(started()).isEqualTo(jobs.subList(0, 2));
+    assertThat(jobsOf("claimed")).isEqualTo(jobs.subList(0, 2));
     assertThat(jobs.subList(2, 4)).extracting(client::getJob).extracting(job -> job.getState() + " " + job.getAttemptsUsed())
         .containsOnly("queued 0");
   }
 
   @Test
-  void a_prefetched_job_never_starts_after_its_timeout_or_cancellation() {
-    String running = client.enqueueJob(request(3)).getJobId();
-    String timedOut = client.enqueueJob(request(2).timeoutSeconds(2).maxAttempts(1L)).getJobId();
-    String cancelled = client.enqueueJob(request(1)).getJobId();
-    String last = client.enqueueJob(request(0)).getJobId();
+  void a_prefetched_job_never_starts_after_its_cancellation() {
+    List<String> jobs = enqueueInOrder(3);
+    start(startAt(proxy.uri(), 4).put("prefetch", 2));
+    claimed(jobs.get(0), 1);
+    client.cancelJob(jobs.get(1));
+    awaitMoreHeartbeats(jobs.get(2), 3);
+
+    finish(jobs.get(0), "passed");
+
+    finishAndAwait(jobs.subList(2, 3));
+    driver.await("lost", event -> event.get("job_id").asText().equals(jobs.get(1)));
+    assertThat(jobsOf("claimed")).containsExactly(jobs.get(0), jobs.get(2));
+  }
+
+  @Test
+  @DisplayName("A job with a timeout is not prefetched, and the worker then waits for a free slot")
+  void a_job_with_a_timeout_is_not_prefetched() {
+    List<String> jobs = enqueueInOrder(
+        List.of(new EnqueueJobRequest(), new EnqueueJobRequest(), new EnqueueJobRequest().timeoutSeconds(600), new EnqueueJobRequest()));
     start(startAt(proxy.uri(), 4).put("prefetch", 3));
-    claimed(running, 1);
-    client.cancelJob(cancelled);
-    awaitMoreHeartbeats(last, 4);
+    claimed(jobs.get(0), 1);
 
-    finish(running, "passed");
+    await().atMost(WITHIN).until(() -> proxy.count("/claim ") >= 2);
+    awaitMoreHeartbeats(jobs.get(1), 2);
 
-    finishAndAwait(List.of(last));
-    List.of(timedOut, cancelled).forEach(jobId -> driver.await("lost", event -> event.get("job_id").asText().equals(jobId)));
-    assertThat(started()).containsExactly(running, last);
+    assertThat(claimSizes()).containsExactly("1+3", "+2");
+    assertThat(jobs).extracting(client::getJob).extracting(Job::getAttempts).containsExactly(1L, 1L, 0L, 0L);
+    jobs.forEach(jobId -> finishAndAwait(List.of(jobId)));
+  }
+
+  @Test
+  @DisplayName("The result of a last attempt keeps its slot although the report queue has room")
+  void the_result_of_a_last_attempt_does_not_join_the_report_queue() {
+    List<String> jobs = enqueueInOrder(List.of(new EnqueueJobRequest().maxAttempts(1L), new EnqueueJobRequest()));
+    queueReports(4, 2, jobs.subList(0, 1));
+
+    await().atMost(WITHIN).until(() -> proxy.count("/complete ") > 0);
+    awaitMoreHeartbeats(jobs.get(0), 2);
+    assertThat(client.getJob(jobs.get(1)).getAttempts()).isZero();
+    heldCompletions.complete(Fault.PASS);
+
+    finishAndAwait(jobs.subList(1, 2));
+    assertSucceededOnce(jobs);
   }
 
   @Test
@@ -218,14 +242,18 @@ public final class PipelineConformanceTest extends DrivenWorker {
     driver.signal("CONT");
 
     driver.await("lost", event -> event.get("job_id").asText().equals(jobs.get(1)));
-    assertThat(started()).containsExactly(jobs.get(0));
+    assertThat(jobsOf("claimed")).containsExactly(jobs.get(0));
     assertStillHeld(successors);
   }
 
   /** Starts a worker with room for as many reports as there are jobs, and finishes the jobs while the proxy holds their completions. */
   private void queueReports(int leaseSeconds, List<String> jobs) {
+    queueReports(leaseSeconds, jobs.size(), jobs);
+  }
+
+  private void queueReports(int leaseSeconds, int maxPendingReports, List<String> jobs) {
     proxy.faults(request -> request.line().contains("/complete ") ? heldCompletions.join() : Fault.PASS);
-    start(startAt(proxy.uri(), leaseSeconds).put("max_pending_reports", jobs.size()));
+    start(startAt(proxy.uri(), leaseSeconds).put("max_pending_reports", maxPendingReports));
     for (String jobId : jobs) {
       claimed(jobId, 1);
       finish(jobId, "passed");
@@ -255,25 +283,12 @@ public final class PipelineConformanceTest extends DrivenWorker {
     assertThat(driver.told("lost")).isFalse();
   }
 
-  private List<String> enqueueInOrder(int jobs) {
-    return client.enqueueJobs(IntStream.range(0, jobs).mapToObj(i -> request(-i)).toList()).stream().map(Job::getJobId).toList();
-  }
-
   private EnqueueJobRequest request(int priority) {
     return new EnqueueJobRequest().queue(queue).priority(priority);
   }
 
-  private List<String> started() {
-    return driver.events().stream().filter(event -> event.get("event").asText().equals("claimed")).map(event -> event.get("job_id").asText())
-        .toList();
-  }
-
-  private List<Integer> claimSizes() {
-    return bodies("/claim ").stream().map(PipelineConformanceTest::claimSize).toList();
-  }
-
-  private static int claimSize(String body) {
-    Matcher maxJobs = MAX_JOBS.matcher(body);
-    return maxJobs.find() ? Integer.parseInt(maxJobs.group(1)) : 0;
+  /** Each claim's max_jobs and max_jobs_ahead, joined by a plus sign. */
+  private List<String> claimSizes() {
+    return jsonBodies("/claim ").stream().map(claim -> claim.path("max_jobs").asText() + "+" + claim.path("max_jobs_ahead").asText()).toList();
   }
 }

@@ -40,11 +40,11 @@ public final class SharedCallsConformanceTest extends DrivenWorker {
   }
 
   @Test
-  @DisplayName("Concurrent reports are batched, and the same requests claim the next jobs")
+  @DisplayName("Concurrent reports of slow handlers are batched, and the same requests claim the next jobs")
   void reports_of_one_moment_go_in_few_calls_and_bring_the_next_jobs() {
     List<String> first = enqueue(AT_ONCE);
     start(60, AT_ONCE);
-    first.forEach(jobId -> claimed(jobId, 1));
+    runSlowly(first);
     List<String> next = enqueue(AT_ONCE);
 
     first.forEach(jobId -> finish(jobId, "passed"));
@@ -140,7 +140,7 @@ public final class SharedCallsConformanceTest extends DrivenWorker {
     faults(COMPLETE_MANY, Fault.DROP_ANSWER);
     List<String> first = enqueue(AT_ONCE);
     start(60, AT_ONCE);
-    first.forEach(jobId -> claimed(jobId, 1));
+    runSlowly(first);
     List<String> next = enqueue(AT_ONCE);
 
     first.forEach(jobId -> finish(jobId, "passed"));

@@ -50,7 +50,7 @@ public final class FaultRun {
     this.cluster = cluster;
     this.seed = seed;
     teams = LongStream.range(seed * teamCount, (seed + 1) * teamCount).mapToObj(i -> new Team(new JobCalls(i), new LeaseCalls(i))).toList();
-    workersQueue = "work-" + seed;
+    workersQueue = DrivenWorkers.QUEUES + seed;
   }
 
   /** Callers who are about the same jobs and leases. */

@@ -1,7 +1,6 @@
 package dev.agwp.sdk;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -11,15 +10,13 @@ import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.FaultProxy.Seen;
-import dev.agwp.testing.Thorough;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** Adaptive batching, and batches of more than 100 jobs. */
+/** Large batches. AdaptiveBatchingConformanceTest has the scenarios that all SDKs share. */
 final class WorkerBatchingTest extends WorkerOnServer {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -29,59 +26,44 @@ final class WorkerBatchingTest extends WorkerOnServer {
   void quick_handlers_are_claimed_for_in_batches_and_run_each_job_once() {
     List<String> jobs = enqueueBatch(JOBS, new EnqueueJobRequest());
 
-    run(builder(60).adaptiveBatching().handler(this::pass));
+    run(builder(60).handler(this::pass));
 
     assertAllSucceededInOneAttempt(jobs);
     assertThat(seen(CLAIM)).anyMatch(claim -> size(claim) > 10);
   }
 
   @Test
-  void slow_handlers_claim_no_job_ahead() {
-    List<String> jobs = enqueueBatch(4, new EnqueueJobRequest());
+  void quick_failures_are_batched_and_a_batch_whose_response_was_lost_is_not_sent_twice() {
+    List<String> jobs = enqueueBatch(JOBS, new EnqueueJobRequest());
+    AtomicBoolean hasDropped = new AtomicBoolean();
+    proxy.faults(request -> request.line().contains("/v1/jobs/fail ") && !hasDropped.getAndSet(true) ? Fault.DROP_ANSWER : Fault.PASS);
 
-    run(builder(60).adaptiveBatching().handler(job -> {
-      Thread.sleep(200);
-      return pass(job);
-    }));
+    run(builder(60).handler(job -> Outcome.giveUp("broken", null)));
 
-    assertAllSucceededInOneAttempt(jobs);
-    assertThat(seen(CLAIM)).allMatch(claim -> size(claim) == 1);
+    await().atMost(PATIENCE).until(() -> producer.getQueue(queue).getDepth().getDead() == JOBS);
+    worker.close();
+    assertThat(hasDropped).isTrue();
+    assertThat(whyLost).isEmpty();
+    List<Seen> failures = seen(request -> request.line().contains("/fail "));
+    assertThat(jobs).allSatisfy(jobId -> assertThat(failures).filteredOn(request -> (request.line() + request.body()).contains(jobId)).hasSize(1));
   }
 
   @Test
-  void jobs_behind_a_blocked_handler_are_released_without_using_an_attempt() {
-    List<String> jobs = enqueueBatch(JOBS, new EnqueueJobRequest().timeoutSeconds(60).maxAttempts(1L));
-    AtomicBoolean hasBlocked = new AtomicBoolean();
+  void at_most_100_reports_of_a_batch_claim_a_next_job() {
+    int slots = 250;
+    List<String> jobs = enqueueBatch(slots, new EnqueueJobRequest());
+    proxy.beforeAnswers(request -> {
+      if (!CLAIM.test(request)) {
+        await().atMost(PATIENCE).until(() -> seen(CLAIM.negate()).stream().mapToInt(WorkerBatchingTest::size).sum() >= slots);
+      }
+    });
+    run(builder(60).concurrency(slots).maxPendingReports(0).handler(this::workUntilFinish));
+    await().atMost(PATIENCE).until(() -> handled.size() == slots);
 
-    run(builder(60).adaptiveBatching().handler(job -> {
-      // Blocks once the job after this one is claimed too.
-      boolean blocks = handled.size() > 20 && !hasBlocked.get() && isClaimed(jobs.get(jobs.indexOf(job.id()) + 1));
-      hasBlocked.compareAndSet(false, blocks);
-      return blocks ? workUntilFinish(job) : pass(job);
-    }));
-
-    await().atMost(PATIENCE).until(() -> heard.stream().anyMatch(event -> event.startsWith("released")));
-    await().atMost(PATIENCE).until(() -> jobs.stream().filter(this::isClaimed).count() == 1);
     finish.countDown();
+
     assertAllSucceededInOneAttempt(jobs);
-  }
-
-  @Test
-  @Thorough
-  void burst_of_jobs_with_short_timeouts_is_released_before_any_times_out() throws InterruptedException {
-    List<String> jobs = new ArrayList<>(enqueueBatch(1_000, new EnqueueJobRequest()));
-    String blocking = enqueue(new EnqueueJobRequest());
-    jobs.add(blocking);
-    jobs.addAll(enqueueBatch(1_000, new EnqueueJobRequest().timeoutSeconds(3).maxAttempts(1L)));
-
-    run(Worker.builder(producer, "w1", List.of(queue)).adaptiveBatching()
-        .handler(job -> job.id().equals(blocking) ? workUntilFinish(job) : pass(job)));
-
-    await().atMost(PATIENCE).until(() -> handled.contains(blocking));
-    Thread.sleep(4_000);
-    assertThat(producer.getJob(jobs.get(1_001)).getAttempts()).as("claimed ahead").isPositive();
-    finish.countDown();
-    assertAllSucceededInOneAttempt(jobs);
+    assertThat(seen(CLAIM.negate())).allMatch(report -> size(report) <= 100);
   }
 
   @Test
@@ -107,9 +89,13 @@ final class WorkerBatchingTest extends WorkerOnServer {
   }
 
   @Test
-  void adaptive_batching_cannot_be_combined_with_fixed_sizes() {
-    assertThatIllegalArgumentException().isThrownBy(() -> builder(60).adaptiveBatching().prefetch(1).handler(this::pass))
-        .withMessageContaining("adaptiveBatching replaces prefetch");
+  void adaptive_batching_unsets_fixed_sizes() {
+    List<String> jobs = enqueueBatch(1, new EnqueueJobRequest());
+
+    run(builder(60).prefetch(10).adaptiveBatching().handler(this::pass));
+
+    assertAllSucceededInOneAttempt(jobs);
+    assertThat(size(seen(CLAIM).get(0))).isEqualTo(1);
   }
 
   /** No report is acknowledged until every handler has run, so that the reports accumulate. */
@@ -133,10 +119,6 @@ final class WorkerBatchingTest extends WorkerOnServer {
     return Outcome.passed(null);
   }
 
-  private boolean isClaimed(String jobId) {
-    return "claimed".equals(producer.getJob(jobId).getState());
-  }
-
   private List<String> enqueueBatch(int count, EnqueueJobRequest request) {
     return producer.enqueueJobs(Collections.nCopies(count, request.queue(queue))).stream().map(Job::getJobId).toList();
   }
@@ -151,7 +133,7 @@ final class WorkerBatchingTest extends WorkerOnServer {
   private static int size(Seen request) {
     try {
       JsonNode body = JSON.readTree(request.body());
-      return body.path("max_jobs").asInt(Math.max(1, body.path("completions").size()));
+      return Math.max(1, body.path("max_jobs").asInt() + body.path("max_jobs_ahead").asInt() + body.path("completions").size());
     } catch (JsonProcessingException malformed) {
       throw new IllegalStateException(malformed);
     }

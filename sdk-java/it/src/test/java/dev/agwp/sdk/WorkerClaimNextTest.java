@@ -32,7 +32,7 @@ final class WorkerClaimNextTest extends WorkerOnServer {
   void a_job_costs_a_worker_one_request() {
     List<String> jobs = enqueue(30);
     finish.countDown();
-    run(builder(60).requireFencing().handler(this::workUntilFinish));
+    run(builder(60).prefetch(0).maxPendingReports(0).requireFencing().handler(this::workUntilFinish));
 
     jobs.forEach(jobId -> awaitState(jobId, JobState.SUCCEEDED));
     await().until(() -> seen(CLAIM).size() == 2);
@@ -77,7 +77,7 @@ final class WorkerClaimNextTest extends WorkerOnServer {
     finish.countDown();
     // One outcome for all: what a report adds to it must be its own.
     Outcome same = Outcome.passed("fine");
-    run(builder(60).concurrency(4).handler(job -> {
+    run(builder(60).prefetch(0).maxPendingReports(0).concurrency(4).handler(job -> {
       handled.add(job.id());
       return same;
     }));

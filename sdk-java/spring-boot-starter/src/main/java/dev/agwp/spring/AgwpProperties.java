@@ -54,7 +54,7 @@ public record AgwpProperties(
       @Nullable String label,
       @DefaultValue List<String> queues,
       @DefaultValue("1") int concurrency,
-      boolean adaptiveBatching,
+      @DefaultValue("true") boolean adaptiveBatching,
       @DefaultValue("60s") @DurationUnit(ChronoUnit.SECONDS) Duration lease,
       @DefaultValue("10s") @DurationUnit(ChronoUnit.SECONDS) Duration grace,
       @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration cleanupTimeout,

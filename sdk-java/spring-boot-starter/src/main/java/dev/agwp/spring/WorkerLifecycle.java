@@ -49,7 +49,10 @@ final class WorkerLifecycle implements SmartLifecycle {
     if (properties.cleanupTimeout() != null) {
       builder.cleanupTimeout(properties.cleanupTimeout());
     }
-    Worker started = (properties.adaptiveBatching() ? builder.adaptiveBatching() : builder).handler(router);
+    if (!properties.adaptiveBatching()) {
+      builder.prefetch(0).maxPendingReports(0);
+    }
+    Worker started = builder.handler(router);
     failure = null;
     worker = started;
     Thread thread = new Thread(started::run, "agwp-worker");

@@ -1,6 +1,7 @@
 package dev.agwp.compat.conformance.table;
 
 import dev.agwp.compat.Driver;
+import dev.agwp.compat.conformance.AdaptiveBatchingConformanceTest;
 import dev.agwp.compat.conformance.AttemptsConformanceTest;
 import dev.agwp.compat.conformance.BusyServerConformanceTest;
 import dev.agwp.compat.conformance.EnqueueConformanceTest;
@@ -44,11 +45,12 @@ final class ConformancePage {
       Map.entry("Heartbeats and leases", KeptLeasesConformanceTest.class),
       Map.entry("Rate limiting and overload", BusyServerConformanceTest.class),
       Map.entry("Batching", SharedCallsConformanceTest.class),
+      Map.entry("Adaptive batching", AdaptiveBatchingConformanceTest.class),
       Map.entry("Old servers", OldServerConformanceTest.class),
       Map.entry("Queue features", QueueFeaturesConformanceTest.class),
       Map.entry("Timeouts, logs and postponement", AttemptsConformanceTest.class),
       Map.entry("Typed jobs, middleware, signals and attestations", TypedJobsConformanceTest.class),
-      Map.entry("Asynchronous completion and prefetch", PipelineConformanceTest.class),
+      Map.entry("Fixed sizes of prefetch and pending reports", PipelineConformanceTest.class),
       Map.entry("Payload round trips", PayloadsConformanceTest.class),
       Map.entry("Values and results", ValuesConformanceTest.class),
       Map.entry("Failures, warnings and shutdown", FailuresConformanceTest.class),

@@ -22,6 +22,8 @@ import java.util.stream.IntStream;
 public final class DrivenWorkers implements AutoCloseable {
   public static final int LEASE_SECONDS = 2;
   public static final int JOBS_AT_ONCE = 4;
+  /** The prefix of the queues whose history includes these workers. */
+  public static final String QUEUES = "work-";
   /** Why a worker gives up a claim though no server has refused it. */
   private static final String UNREFUSED = "its lease expired while the server was unreachable";
 

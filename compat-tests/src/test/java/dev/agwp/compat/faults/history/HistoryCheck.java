@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.agwp.compat.faults.callers.DrivenWorkers;
 import dev.agwp.compat.faults.callers.JobCalls;
 import dev.agwp.compat.faults.history.Call.Action;
 import dev.agwp.compat.faults.history.Call.Answer;
@@ -95,6 +96,10 @@ public final class HistoryCheck {
     boolean isEnqueued = calls.stream().anyMatch(call -> call.action() == Action.ENQUEUE);
     JobRules rules = new JobRules(isEnqueued, one.toldNumber("max_attempts"), LEASE_MS, one.told().has("timeout_seconds"));
     Stream<Call> unseen = Stream.concat(lost.stream(), hiddenClaims(calls, highest));
+    if (one.told("queue").startsWith(DrivenWorkers.QUEUES)) {
+      // A worker may release a job that it has claimed ahead. The job's handler never starts, so the history has neither call.
+      unseen = unseen.flatMap(claim -> Stream.of(claim, unknown(Action.RELEASE, calls, claim.token())));
+    }
     return new Linearization<>(rules, Stream.concat(calls.stream().filter(HistoryCheck::constrainsJob), unseen).toList()).fault();
   }
 
@@ -124,16 +129,16 @@ public final class HistoryCheck {
   private static List<Call> lostClaims(List<Call> calls, long[] highest) {
     Set<Long> given = calls.stream().filter(call -> call.action() == Action.CLAIM).map(Call::token).collect(toSet());
     return LongStream.of(highest).flatMap(last -> LongStream.rangeClosed(last - last % FAILOVER_STEP + 1, last))
-        .filter(token -> !given.contains(token)).mapToObj(token -> unknownClaim(calls, token)).toList();
+        .filter(token -> !given.contains(token)).mapToObj(token -> unknown(Action.CLAIM, calls, token)).toList();
   }
 
   /** Claims that may have been lost directly before a failover, whose jump hides the gap in the tokens. */
   private static Stream<Call> hiddenClaims(List<Call> calls, long[] highest) {
     return LongStream.of(highest).limit(highest.length - 1L).flatMap(last -> LongStream.rangeClosed(last + 1, last + MAX_HIDDEN_CLAIMS))
-        .mapToObj(token -> unknownClaim(calls, token));
+        .mapToObj(token -> unknown(Action.CLAIM, calls, token));
   }
 
-  private static Call unknownClaim(List<Call> calls, long token) {
-    return new Call(calls.get(0).subject(), Action.CLAIM, null, token, null, null, 0, Call.NEVER, Answer.UNKNOWN, MissingNode.getInstance());
+  private static Call unknown(Action action, List<Call> calls, long token) {
+    return new Call(calls.get(0).subject(), action, null, token, null, null, 0, Call.NEVER, Answer.UNKNOWN, MissingNode.getInstance());
   }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agwp.compat.faults.callers.DrivenWorkers;
 import dev.agwp.compat.faults.callers.Session;
 import dev.agwp.compat.faults.history.Call.Action;
 import dev.agwp.compat.faults.history.Call.Answer;
@@ -20,6 +21,7 @@ final class HistoryCheckTest {
   private static final long DEADLINE = 3_000;
 
   private int maxAttempts = 5;
+  private String queue = "q";
 
   @Test
   void a_lease_may_reach_the_deadline_but_not_pass_it() {
@@ -51,6 +53,16 @@ final class HistoryCheckTest {
     assertThat(faults(heartbeat(2_400, DEADLINE), failed("dead", "timeout"))).isEmpty();
     assertThat(faults(heartbeat(2_400, DEADLINE), failed("dead", "lease_expired"))).singleElement().asString().startsWith("job: GET");
     assertThat(faults(heartbeat(2_400, DEADLINE), failed("queued", "timeout"))).singleElement().asString().startsWith("job: GET");
+  }
+
+  @Test
+  void only_an_sdk_worker_may_release_a_claim_that_the_history_lacks() {
+    assertThat(faults(get(JOB, job("queued", 2).put("attempts_used", 1)))).isNotEmpty();
+
+    queue = DrivenWorkers.QUEUES + 1;
+
+    assertThat(faults(get(JOB, job("queued", 2).put("attempts_used", 1)))).isEmpty();
+    assertThat(faults(get(JOB, job("queued", 2).put("attempts_used", 0)))).isNotEmpty();
   }
 
   @Test
@@ -245,7 +257,7 @@ final class HistoryCheckTest {
   }
 
   private ObjectNode job(String state, long attempts) {
-    return Session.body().put("job_id", JOB).put("queue", "q").put("state", state).put("attempts", attempts).put("max_attempts", maxAttempts)
+    return Session.body().put("job_id", JOB).put("queue", queue).put("state", state).put("attempts", attempts).put("max_attempts", maxAttempts)
         .put("timeout_seconds", 2);
   }
 

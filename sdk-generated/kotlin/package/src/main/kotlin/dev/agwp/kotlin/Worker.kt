@@ -43,8 +43,8 @@ import org.slf4j.LoggerFactory
  * @param grace how long [shutdown] lets handlers run before it cancels them, 0 or more
  * @param requireFencing throws [UnfencedServerException] unless the server reports that it checks fencing tokens
  * @param listener who hears what the worker does
- * @param prefetch how many claimed jobs may wait for a free slot, 0..1000; their timeouts run meanwhile, and [shutdown] releases them
- * @param maxPendingReports how many outcomes may await the server's acknowledgement while their slots run other jobs, 0..1000
+ * @param prefetch how many claimed jobs may wait for a free slot, 0..1000 or [ADAPTIVE]; [shutdown] releases them
+ * @param maxPendingReports how many outcomes may await the server's acknowledgement while their slots run other jobs, 0..1000 or [ADAPTIVE]
  * @param logStackTraces whether a handler's exception is written to the job's log, with its stack trace and causes
  * @param maxAbandonedHandlers how many handlers may keep running without a slot, 0..1000. A handler is abandoned if it is still running 5 seconds
  *   after its job timed out or its claim was lost, and [run] then ends with an exception instead of waiting for it.
@@ -61,13 +61,13 @@ class Worker(
   private val grace: Duration = 10.seconds,
   requireFencing: Boolean = false,
   listener: WorkerListener? = null,
-  prefetch: Int = 0,
-  maxPendingReports: Int = 0,
+  prefetch: Int = ADAPTIVE,
+  maxPendingReports: Int = ADAPTIVE,
   logStackTraces: Boolean = true,
   maxAbandonedHandlers: Int = 0,
   private val handler: suspend (ClaimedJob) -> Outcome,
 ) {
-  /** Creates a worker without prefetch or asynchronous completion. The parameters are those of the primary constructor. */
+  /** Creates a worker with adaptive batching. The parameters are those of the primary constructor. */
   constructor(
     client: AgwpClient,
     label: String,
@@ -79,7 +79,7 @@ class Worker(
     requireFencing: Boolean = false,
     listener: WorkerListener? = null,
     handler: suspend (ClaimedJob) -> Outcome,
-  ) : this(client, label, queues, concurrency, leaseSeconds, waitSeconds, grace, requireFencing, listener, 0, 0, handler)
+  ) : this(client, label, queues, concurrency, leaseSeconds, waitSeconds, grace, requireFencing, listener, ADAPTIVE, ADAPTIVE, handler)
 
   /** Creates a worker that logs stack traces and abandons no handler. The parameters are those of the primary constructor. */
   constructor(
@@ -92,8 +92,8 @@ class Worker(
     grace: Duration = 10.seconds,
     requireFencing: Boolean = false,
     listener: WorkerListener? = null,
-    prefetch: Int = 0,
-    maxPendingReports: Int = 0,
+    prefetch: Int = ADAPTIVE,
+    maxPendingReports: Int = ADAPTIVE,
     handler: suspend (ClaimedJob) -> Outcome,
   ) : this(
     client, label, queues, concurrency, leaseSeconds, waitSeconds, grace, requireFencing, listener, prefetch, maxPendingReports, true, 0, handler,
@@ -110,8 +110,8 @@ class Worker(
     grace: Duration = 10.seconds,
     requireFencing: Boolean = false,
     listener: WorkerListener? = null,
-    prefetch: Int = 0,
-    maxPendingReports: Int = 0,
+    prefetch: Int = ADAPTIVE,
+    maxPendingReports: Int = ADAPTIVE,
     logStackTraces: Boolean = true,
     maxAbandonedHandlers: Int = 0,
   ) : this(
@@ -130,13 +130,15 @@ class Worker(
     grace: Duration = 10.seconds,
     requireFencing: Boolean = false,
     listener: WorkerListener? = null,
-    prefetch: Int = 0,
-    maxPendingReports: Int = 0,
+    prefetch: Int = ADAPTIVE,
+    maxPendingReports: Int = ADAPTIVE,
   ) : this(client, label, router.queues, concurrency, leaseSeconds, waitSeconds, grace, requireFencing, listener, prefetch, maxPendingReports, router)
 
   private val runtime = dev.agwp.sdk.Worker.builder(client.transport.java, label, queues)
     .concurrency(concurrency).leaseSeconds(leaseSeconds).waitSeconds(waitSeconds).grace(grace.inJava())
-    .prefetch(prefetch).maxPendingReports(maxPendingReports).logStackTraces(logStackTraces).maxAbandonedHandlers(maxAbandonedHandlers)
+    .logStackTraces(logStackTraces).maxAbandonedHandlers(maxAbandonedHandlers)
+    .apply { if (prefetch != ADAPTIVE) prefetch(prefetch) }
+    .apply { if (maxPendingReports != ADAPTIVE) maxPendingReports(maxPendingReports) }
     .apply { if (requireFencing) requireFencing() }
     .apply { if (listener != null) listener(Told(listener)) }
     .handler(::handle)
@@ -267,5 +269,10 @@ class Worker(
     override fun unknown(job: dev.agwp.sdk.model.Job, outcome: dev.agwp.sdk.Outcome) = listener.unknown(job.jobId, outcome.inKotlin())
 
     override fun unavailable(problem: dev.agwp.sdk.AgwpException) = listener.unavailable(problem.inKotlin())
+  }
+
+  companion object {
+    /** The default of `prefetch` and `maxPendingReports`: the size follows the handlers' measured duration, and is 0 for slow handlers. */
+    const val ADAPTIVE = -1
   }
 }

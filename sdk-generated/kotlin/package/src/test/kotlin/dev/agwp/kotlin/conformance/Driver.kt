@@ -87,8 +87,8 @@ private class Driver(private val scope: CoroutineScope) {
       grace = order.path("grace_seconds").asInt().seconds,
       requireFencing = order.path("require_fencing").asBoolean(),
       listener = Told,
-      prefetch = order.path("prefetch").asInt(),
-      maxPendingReports = order.path("max_pending_reports").asInt(),
+      prefetch = order.path("prefetch").asInt(Worker.ADAPTIVE),
+      maxPendingReports = order.path("max_pending_reports").asInt(Worker.ADAPTIVE),
       logStackTraces = order.path("log_stack_traces").asBoolean(true),
       maxAbandonedHandlers = order.path("max_abandoned_handlers").asInt(),
     ) { job -> handle(job, order) }
@@ -104,6 +104,7 @@ private class Driver(private val scope: CoroutineScope) {
     running[job.id] = mine
     tell("claimed", "job_id" to job.id, "attempts" to job.attempts, "fencing_token" to job.fencingToken)
     try {
+      if (start.path("quick").asBoolean() && job.payload["hold"] != true) return Outcome.Passed()
       val ignoresCancellation = start.path("blocking").asBoolean() && !start.path("stubborn").asBoolean()
       return if (ignoresCancellation) withContext(NonCancellable) { follow(mine) } else follow(mine)
     } catch (cancelled: CancellationException) {
