@@ -16,7 +16,7 @@ class JobResult:
     """What came of one call of many.
 
     Attributes:
-        job: the job as it stands after the call. None when the call was refused.
+        job: the job as it stands after the call. None if the call was rejected, or the request set ``omit_jobs``.
         error: why the call was refused and changed nothing, a :class:`LostClaim` when the caller does not hold the job (any more). None
             when it was applied.
         additional_properties: what a later release says besides.

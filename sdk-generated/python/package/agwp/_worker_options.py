@@ -37,7 +37,7 @@ def add_worker_options(parser: argparse.ArgumentParser) -> None:
     add("--log-format", choices=["text", "json"], help="Log to standard error in this format (default: the application's logging, or else text).")
 
 
-def run_worker(options: argparse.Namespace, client: Client, queues: Sequence[str], handler: Handler | AsyncHandler) -> None:
+def run_worker(options: argparse.Namespace, client: Client, queues: Sequence[str], handler: Handler | AsyncHandler, *, batching: bool = True) -> None:
     """Configures logging and runs a worker until a signal, then drains it. Call it on the main thread.
 
     ``queues`` are all the queues that the handler serves. Raises ``ValueError`` for an invalid option, and the errors of :meth:`Worker.run`.
@@ -47,6 +47,8 @@ def run_worker(options: argparse.Namespace, client: Client, queues: Sequence[str
         raise ValueError(f"there is no handler for the queue {unknown[0]!r}; choose from {', '.join(queues)}")
     label = _unique_label() if options.label is None else options.label
     settings: dict[str, Any] = {"concurrency": options.concurrency, "lease_seconds": options.lease, "grace": options.grace}
+    if not batching:
+        settings.update(prefetch=0, max_pending_reports=0)
     worker: Worker | AsyncWorker
     if is_async(handler):
         worker = AsyncWorker(client, label, selected, cast(AsyncHandler, handler), listener=LoggingListener(), **settings)

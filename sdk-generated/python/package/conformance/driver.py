@@ -115,11 +115,12 @@ class Handler:
         self.orders: "queue.Queue[Dict[str, Any]]" = queue.Queue()
         self._stubborn = start.get("stubborn", False)
         self._ignores_cancellation = start.get("blocking", False) and not self._stubborn
+        self._is_quick = start.get("quick", False) and job.payload.get("hold") is not True
         Handler.latest[job.id] = self
         tell("claimed", job_id=job.id, attempts=job.attempts, fencing_token=job.fencing_token)
 
     def run(self) -> agwp.Outcome:
-        outcome = None
+        outcome = agwp.Outcome.passed() if self._is_quick else None
         while outcome is None and (self._ignores_cancellation or not self.job.stopped.is_set()):
             outcome = self._obey(_LOOK_SECONDS)
         if outcome is None:
@@ -129,7 +130,7 @@ class Handler:
         return outcome or agwp.Outcome.retry("stopped")
 
     async def run_async(self) -> agwp.Outcome:
-        outcome = None
+        outcome = agwp.Outcome.passed() if self._is_quick else None
         while outcome is None:
             try:
                 order = self._next(0)
@@ -222,8 +223,8 @@ class Driven:
             "lease_seconds": order.get("lease_seconds", 60),
             "wait_seconds": order.get("wait_seconds", 20),
             "concurrency": order.get("concurrency", 1),
-            "prefetch": order.get("prefetch", 0),
-            "max_pending_reports": order.get("max_pending_reports", 0),
+            "prefetch": order.get("prefetch"),
+            "max_pending_reports": order.get("max_pending_reports"),
             "grace": order.get("grace_seconds", 10),
             "require_fencing": order.get("require_fencing", False),
             "listener": Listener(),
@@ -285,7 +286,9 @@ def call(order: Dict[str, Any]) -> None:
 
 def plain(answer: Any) -> Any:
     if isinstance(answer, agwp.JobResults):
-        return {"results": [{"job": plain(each.job)} if each.job is not None else {"error": str(each.error)} for each in answer.results]}
+        return {"results": [plain(each) for each in answer.results]}
+    if isinstance(answer, agwp.JobResult):
+        return {"error": str(answer.error)} if answer.error else {} if answer.job is None else {"job": plain(answer.job)}
     return json.loads(answer.to_json())
 
 

@@ -1,8 +1,9 @@
-"""Asynchronous completion and prefetch, against a real server."""
+"""Adaptive batching and explicit sizes, against a real server."""
 
 from __future__ import annotations
 
 import asyncio
+import json
 import threading
 import unittest
 from typing import Any
@@ -19,7 +20,7 @@ class OptionsTest(unittest.TestCase):
         with agwp.Client("http://127.0.0.1:1") as client:
             for kind in (agwp.Worker, agwp.AsyncWorker):
                 for option in ("prefetch", "max_pending_reports"):
-                    for value in (0, 1000):
+                    for value in (None, 0, 1000):
                         kind(client, "w1", ["q"], lambda job: PASSED, **{option: value})
                     for value in (-1, 1001, 1.5):
                         with self.subTest(kind=kind, option=option, value=value), self.assertRaisesRegex(ValueError, f"{option} must be 0..1000"):
@@ -37,8 +38,8 @@ class PipelineTest(unittest.TestCase):
         self.gate = threading.Event()
         self.addCleanup(self.gate.set)
 
-    def enqueue(self, count: int) -> list[str]:
-        requests = [agwp.EnqueueJobRequest(queue=self.queue, priority=-n, max_attempts=1, payload={"n": n}) for n in range(count)]
+    def enqueue(self, count: int, max_attempts: int = 2) -> list[str]:
+        requests = [agwp.EnqueueJobRequest(queue=self.queue, priority=-n, max_attempts=max_attempts, payload={"n": n}) for n in range(count)]
         return [job.job_id for job in self.direct.enqueue_jobs(jobs=requests).jobs]
 
     def running(self, handler: Any, **options: Any) -> Running:
@@ -47,9 +48,63 @@ class PipelineTest(unittest.TestCase):
     def states(self, jobs: list[str]) -> list[str]:
         return [self.direct.get_job(job).state for job in jobs]
 
+    def first_claim(self) -> tuple[int, int]:
+        request = self.proxy.calls("/claim")[0]
+        return request["max_jobs"], request.get("max_jobs_ahead", 0)
+
     def pass_after_gate(self, job: agwp.ClaimedJob) -> agwp.Outcome:
         self.gate.wait(20)
         return PASSED
+
+    def test_quick_handlers_are_batched_by_default(self) -> None:
+        jobs = self.enqueue(100)
+
+        with self.running(lambda job: PASSED) as running:
+            eventually(lambda: running.heard.words().count("reported") == 100)
+
+        self.assertEqual(jobs, [job for word, job, _ in running.heard.events if word == "claimed"])
+        self.assertEqual(100, len(self.direct.list_jobs(queue=self.queue, state="succeeded", page_size=100).jobs))
+        self.assertEqual((1, 0), self.first_claim())
+        self.assertTrue(any("max_jobs_ahead" in request for request in self.proxy.calls("/claim")))
+        self.assertEqual({True}, {request.get("omit_jobs") for request in self.proxy.calls("/jobs/complete")})
+        self.assertEqual(100, sum(len(request.get("completions", [request])) for request in self.proxy.calls("/complete")))
+
+    def test_sizes_of_zero_disable_batching(self) -> None:
+        self.assert_one_job_at_a_time(self.enqueue(20), prefetch=0, max_pending_reports=0)
+        self.assertNotIn("max_jobs_ahead", str(self.proxy.seen))
+
+    def test_last_attempts_keep_their_slots(self) -> None:
+        self.assert_one_job_at_a_time(self.enqueue(20, max_attempts=1))
+
+    def assert_one_job_at_a_time(self, jobs: list[str], **options: Any) -> None:
+        with self.running(lambda job: PASSED, **options) as running:
+            eventually(lambda: running.heard.words().count("reported") == len(jobs))
+
+        self.assertEqual(["claimed", "reported"] * len(jobs), running.heard.words())
+        self.assertEqual([True] * len(jobs), ["claim_next" in request for request in self.proxy.calls("/complete")])
+
+    def test_jobs_that_wait_behind_a_slow_handler_are_released(self) -> None:
+        jobs = self.enqueue(40)
+
+        def handler(job: agwp.ClaimedJob) -> agwp.Outcome:
+            return self.pass_after_gate(job) if job.id == jobs[30] else PASSED
+
+        with self.running(handler) as running:
+            eventually(lambda: running.heard.words().count("reported") == 30 and "released" in running.heard.words())
+            eventually(lambda: self.states(jobs[30:]) == ["claimed"] + ["queued"] * 9)
+            self.gate.set()
+            eventually(lambda: running.heard.words().count("reported") == 40)
+
+        self.assertEqual([1] * 10, [self.direct.get_job(job).attempts_used for job in jobs[30:]])
+
+    def test_a_batch_of_large_results_stays_below_one_mebibyte(self) -> None:
+        self.enqueue(100)
+        outcome = agwp.Outcome.passed(result={"text": "x" * 20_000})
+
+        with self.running(lambda job: outcome, prefetch=100, max_pending_reports=100) as running:
+            eventually(lambda: running.heard.words().count("reported") == 100)
+
+        self.assertLess(max(len(json.dumps(request)) for request in self.proxy.calls("/jobs/complete")), 1 << 20)
 
     def test_one_slot_fills_batches_of_completions_and_failures(self) -> None:
         jobs = self.enqueue(60)
@@ -60,7 +115,7 @@ class PipelineTest(unittest.TestCase):
 
         self.assertEqual(["succeeded", "dead"] * 30, self.states(jobs))
         self.assertEqual(jobs, [job for word, job, _ in running.heard.events if word == "claimed"])
-        self.assertEqual(201, self.proxy.calls("/claim")[0]["max_jobs"])
+        self.assertEqual((1, 200), self.first_claim())
         self.assertTrue(self.proxy.calls("/jobs/complete") and self.proxy.calls("/jobs/fail"))
         self.assertNotIn("claim_next", str(self.proxy.seen))
 
@@ -99,9 +154,15 @@ class PipelineTest(unittest.TestCase):
     def test_a_fatal_error_releases_prefetched_jobs(self) -> None:
         jobs = self.enqueue(12)
 
-        with self.running(self.pass_after_gate, prefetch=20, wait_seconds=0) as running:
+        def reject_the_second_claim(path: str, response: dict[str, Any]) -> dict[str, Any]:
+            if path.endswith("/claim"):
+                self.proxy.refuse("/claim")
+            return response
+
+        self.proxy.changes.append(reject_the_second_claim)
+
+        with self.running(self.pass_after_gate, prefetch=20) as running:
             running.heard.await_word("claimed")
-            self.proxy.refuse("/claim")
             eventually(lambda: running.error and running.heard.words().count("released") == 11)
             self.assertEqual(["claimed"] + ["queued"] * 11, self.states(jobs))
             self.gate.set()
@@ -137,5 +198,5 @@ class PipelineTest(unittest.TestCase):
         worker = agwp.AsyncWorker(self.client, "w1", [self.queue], handle, prefetch=2, max_pending_reports=3, listener=heard)
         asyncio.run(worker.run_until_signal())
 
-        self.assertEqual(3, self.proxy.calls("/claim")[0]["max_jobs"])
+        self.assertEqual((1, 2), self.first_claim())
         self.assertEqual(["succeeded"] * 3, self.states(jobs))

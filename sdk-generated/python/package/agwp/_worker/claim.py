@@ -17,6 +17,7 @@ from agwp._masking import mask_secrets
 from agwp._outcome import TEXT_CHARS_MAX
 from agwp._worker.cancellation import Cancellation
 from agwp._worker.heartbeats import Heartbeats
+from agwp._worker.lazy import Lazy
 from agwp._worker.log import LogUploader, LogWriter
 from agwp._worker.server_steps import ServerSteps
 from agwp._worker.steps import Steps, StepStore
@@ -25,10 +26,7 @@ T = TypeVar("T")
 
 _AGAIN_SECONDS_MIN = 0.2
 _NO_CHARACTER = re.compile("[\0\ud800-\udfff]")
-
-
-def _nothing() -> None:
-    pass
+_NO_ALARM = Alarm(lambda: None)
 
 
 class _State(enum.Enum):
@@ -43,6 +41,8 @@ class Claim:
     machine's own monotonic clock, since until then nobody else gets the job.
     """
 
+    stopped: Lazy[Cancellation] = Lazy(Cancellation)
+
     def __init__(self, client: Client, job: Job, label: str, lease_seconds: int, heartbeats: Heartbeats) -> None:
         self.job = job
         self.label = label
@@ -52,23 +52,24 @@ class Claim:
         self.was_cancelled: bool = False
         # Whether the server has released the claim, so that the job waits for its children.
         self.is_released: bool = False
-        self.stopped: Cancellation = Cancellation()
+        self.is_last_attempt: bool = (job.attempts if job.attempts_used is None else job.attempts_used) >= job.max_attempts
+        self.received_at: float = time.monotonic()
         # False if a router has passed the job to the handler of a job type that is not strict.
         self.is_type_strict: bool = True
         # When the next heartbeat is to be sent.
         self.due: float = 0.0
         self.client: Client = client
         self._lease = lease_seconds
-        self._lease_ends = time.monotonic() + lease_seconds
-        self._deadline = time.monotonic() + (job.timeout_seconds or math.inf)
+        self._lease_ends = self.received_at + lease_seconds
+        self._deadline = self.received_at + (job.timeout_seconds or math.inf)
         self.log: LogUploader = LogUploader(client, job, label, self._deadline)
         self._heartbeats = heartbeats
-        self._timeout = Alarm(_nothing)
-        self._next = Alarm(_nothing)
-        self._watch = Alarm(_nothing)
+        self._timeout = _NO_ALARM
+        self._watch = _NO_ALARM
         self._lock = threading.RLock()
         self._state = _State.HELD
-        self._stops: List[Callable[[], None]] = []
+        # None once the handler has been stopped.
+        self._stops: Optional[List[Callable[[], None]]] = []
         self._may_be_released = False
         self._deferred_rejection: Optional[LostClaim] = None
         self._percent: Optional[int] = None
@@ -143,16 +144,22 @@ class Claim:
     def on_stop(self, action: Callable[[], None]) -> None:
         """Has ``action`` called, once, when the handler is to stop; at once when it is to already."""
         with self._lock:
-            if not self.stopped.requested:
+            if self._stops is not None:
                 self._stops.append(action)
                 return
         action()
 
+    def clear_stop_actions(self) -> None:
+        """Call it after the handler's run. The actions refer to the claim, which only the cyclic garbage collector could otherwise free."""
+        with self._lock:
+            if self._stops is not None:
+                self._stops.clear()
+
     def stop_handler(self) -> None:
         with self._lock:
             self.stopped.set()
-            actions, self._stops = self._stops, []
-        for action in actions:
+            actions, self._stops = self._stops, None
+        for action in actions or ():
             action()
 
     def begin_end(self) -> bool:
@@ -169,7 +176,6 @@ class Claim:
         """Ends the heartbeats: what became of the report is known, or will not be."""
         with self._lock:
             self._state = _State.ENDED
-            self._next.cancel()
             self._watch.cancel()
             self._timeout.cancel()
         self.log.stop()
@@ -232,9 +238,7 @@ class Claim:
             self._watch.cancel()
             if self._state in (_State.HELD, _State.ENDING):
                 self.due = time.monotonic() + seconds
-                # It may have gone with the heartbeat of another claim, before its own time came.
-                self._next.cancel()
-                self._next = self._heartbeats.send_in(seconds, self)
+                self._heartbeats.schedule(self)
 
     def _run_out(self) -> None:
         self._lose("its lease expired while the server was unreachable")

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import logging
+import math
 import threading
 import time
-from typing import TYPE_CHECKING, Callable, List, Set
+from functools import partial
+from typing import TYPE_CHECKING, Callable, List, Optional, Set
 
 from agwp._client import Client, transport_of
 from agwp._connection import Alarm
@@ -34,29 +36,41 @@ class Heartbeats:
         self._lock = threading.Lock()
         self._waiting: Set[Claim] = set()
         self._calls_for_many = CallsForMany(lease_seconds)
+        # One alarm, for the earliest heartbeat.
+        self._alarm: Optional[Alarm] = None
+        self._alarm_at = math.inf
 
-    def send_in(self, seconds: float, claim: Claim) -> Alarm:
-        """Sends the heartbeat of a claim after the time given, or earlier with another's."""
+    def schedule(self, claim: Claim) -> None:
+        """Sends the claim's heartbeat when it is due, or earlier with another's."""
         with self._lock:
             self._waiting.add(claim)
-        return transport_of(self._client).alarms.at(time.monotonic() + seconds, lambda: self._due(claim))
+            self._wake_by(claim.due)
 
     def forget(self, claim: Claim) -> None:
-        with self._lock:
-            self._waiting.discard(claim)
+        # Needs no lock, because _due iterates over a copy.
+        self._waiting.discard(claim)
 
-    def _due(self, claim: Claim) -> None:
+    def _wake_by(self, when: float) -> None:
+        if when < self._alarm_at:
+            alarm = transport_of(self._client).alarms.at(when, self._due)
+            if self._alarm is not None:
+                self._alarm.cancel()
+            self._alarm, self._alarm_at = alarm, when
+
+    def _due(self) -> None:
+        in_batches = self._calls_for_many.are_tried()
         with self._lock:
-            if claim not in self._waiting:
-                return
-            self._waiting.discard(claim)
-            together = [claim]
-            if self._calls_for_many.are_tried():
-                soon = time.monotonic() + self._ahead
-                together += [other for other in self._waiting if other.due <= soon][: _PER_CALL_MAX - 1]
-                self._waiting.difference_update(together)
-        # The thread of the alarms never sends.
-        _on_a_thread(lambda: self._send(together), together)
+            now, waiting = time.monotonic(), self._waiting.copy()
+            until = now + self._ahead if in_batches and any(claim.due <= now for claim in waiting) else now
+            due = [claim for claim in waiting if claim.due <= until]
+            self._waiting.difference_update(due)
+            self._alarm_at = math.inf
+            self._wake_by(min((claim.due for claim in waiting.difference(due)), default=math.inf))
+        size = _PER_CALL_MAX if in_batches else 1
+        for start in range(0, len(due), size):
+            together = due[start : start + size]
+            # The thread of the alarms never sends.
+            _on_a_thread(partial(self._send, together), together)
 
     def _send(self, due: List[Claim]) -> None:
         beats = [(claim, request) for claim in due if (request := claim.begin_beat()) is not None]

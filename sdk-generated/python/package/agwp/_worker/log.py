@@ -10,6 +10,7 @@ import time
 from agwp._client import Client
 from agwp._errors import AgwpError, LostClaim, may_pass, retry_after
 from agwp._generated.messages import AppendJobLogRequest, Job
+from agwp._worker.lazy import Lazy
 
 _log = logging.getLogger("agwp")
 _HEAD_BYTES = 5 << 20
@@ -60,21 +61,26 @@ class _Buffer:
 
     def take_end(self) -> tuple[int, bytes]:
         """Removes all output, and returns the last bytes of the log with their offset, even if they were taken before."""
+        self.clear()
+        return self._written - len(self._end), bytes(self._end)
+
+    def clear(self) -> None:
         self._head.clear()
         self._tail.clear()
-        return self._written - len(self._end), bytes(self._end)
 
 
 class LogUploader:
     """Has a thread only while output awaits upload. ``deadline`` is the ``time.monotonic()`` of the attempt's timeout, or infinity."""
+
+    _changed = Lazy(threading.Condition)
+    _buffer = Lazy(_Buffer)
 
     def __init__(self, client: Client, job: Job, label: str, deadline: float) -> None:
         self._client = client
         self._job = job
         self._label = label
         self._deadline = deadline
-        self._changed = threading.Condition()
-        self._buffer = _Buffer()
+        self._is_used = False
         self._uploaded = 0
         self._uploading = False
         self._flushes = 0
@@ -82,6 +88,7 @@ class LogUploader:
         self._stopped = False
 
     def write(self, data: bytes) -> None:
+        self._is_used = True
         with self._changed:
             if not self._closed:
                 self._buffer.add(data)
@@ -102,8 +109,9 @@ class LogUploader:
 
     def close(self) -> None:
         """Uploads the remaining output. If that stalls or takes too long, sends only the end, so that the log shows a gap and the final error."""
+        if self._close_unused():
+            return
         with self._changed:
-            self._closed = True
             if not self._uploading and not self._buffer:
                 self._stopped = True
                 return
@@ -116,6 +124,11 @@ class LogUploader:
             self.stop()
         if missing > 0:
             _log.warning("job %s: the log could not be uploaded in time, so up to %d bytes %s its end are missing", self._job.job_id, missing, where)
+
+    def _close_unused(self) -> bool:
+        """Rejects later output, and returns whether there was none. Needs no lock: ``write`` sets ``_is_used`` before it reads ``_closed``."""
+        self._closed = True
+        return not self._is_used
 
     def _wait_seconds(self, limit: float) -> float:
         # A slow upload must leave time to report the outcome before the timeout.
@@ -137,11 +150,11 @@ class LogUploader:
 
     def stop(self) -> None:
         """Discards the remaining output and all later output."""
-        if self._stopped:
+        if self._close_unused() or self._stopped:
             return
         with self._changed:
-            self._closed = self._stopped = True
-            self._buffer = _Buffer()
+            self._stopped = True
+            self._buffer.clear()
             self._changed.notify_all()
 
     def _start(self) -> None:

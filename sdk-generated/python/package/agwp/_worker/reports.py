@@ -10,8 +10,7 @@ import logging
 import random
 import threading
 import time
-from dataclasses import dataclass
-from typing import Any, Callable, List, Optional, Tuple, Union
+from typing import Callable, List, NamedTuple, Optional, Tuple, Union, cast
 
 from agwp._client import Client
 from agwp._errors import AccessRefused, AgwpError, LostClaim, is_page_of_proxy, may_pass, retry_after
@@ -27,16 +26,17 @@ from agwp._generated.messages import (
     ReleaseJobRequest,
 )
 from agwp._outcome import Outcome, in_place_of, request_of
+from agwp._results import JobResult
 from agwp._states import JobState
 from agwp._worker.claim import Claim
-from agwp._worker.shared import SharedCalls
+from agwp._worker.shared import CallsForMany
 
 _log = logging.getLogger("agwp")
 _TRY_FOR_SECONDS_MIN = 60.0
 _PAUSE_SECONDS_MAX = 2.0
 _FREE_KEY_SECONDS = 5.0
-# A report with more evidence than this makes no others wait for it; 100 with less fit in a call.
-_SHARED_CHARS_MAX = 16 * 1024
+# The JSON of a report without its variable parts.
+_ENTRY_BYTES = 256
 
 
 class Result(enum.Enum):
@@ -45,19 +45,29 @@ class Result(enum.Enum):
     UNKNOWN = 3
 
 
-@dataclass(frozen=True)
-class Report:
+class Report(NamedTuple):
     """What came of a report.
 
     Attributes:
         result: whether the server has it.
         outcome: the one that was reported: not the handler's when the server refused that.
-        answer: None when none was heard, or it was a refusal; what became of the report was found out by reading the job.
+        answer: the job in the response. None if the response omitted the job, or the result was found by reading the job.
     """
 
     result: Result
     outcome: Outcome
     answer: Optional[Job]
+
+
+class Submission:
+    """An outcome, the request that reports it, and the approximate ``size`` of that request in bytes."""
+
+    def __init__(self, claim: Claim, outcome: Outcome, claim_next: Optional[ClaimNext]) -> None:
+        self.claim = claim
+        self.outcome = outcome
+        self.claim_next = claim_next
+        self.request = _request_for(claim, outcome, claim_next)
+        self.size = _size_of(self.request)
 
 
 class Reports:
@@ -69,41 +79,49 @@ class Reports:
         self._client = client
         self._lease = lease_seconds
         self.given_up = threading.Event()
-        self._completions: SharedCalls[CompleteJobRequest] = SharedCalls(
-            client.complete_job,
-            lambda calls: client.complete_jobs(
-                CompleteJobsRequest(completions=[JobCompletion(job_id=job_id, completion=call) for job_id, call in calls])
-            ),
-            lease_seconds,
-        )
-        self._failures: SharedCalls[FailJobRequest] = SharedCalls(
-            client.fail_job,
-            lambda calls: client.fail_jobs(FailJobsRequest(failures=[JobFailure(job_id=job_id, failure=call) for job_id, call in calls])),
-            lease_seconds,
-        )
+        self._calls_for_many = CallsForMany(lease_seconds)
 
-    def report(self, claim: Claim, outcome: Outcome, claim_next: Optional[ClaimNext], failed: Optional[AgwpError] = None) -> Report:
-        """Tells the outcome, and with it what the worker is ready to do next; None for nothing.
-
-        ``failed`` is the error that :meth:`try_batch` returned for this outcome, which counts as the first try.
-        """
+    def report(self, submission: Submission, failed: Optional[AgwpError]) -> Report:
+        """Reports one outcome. ``failed`` is the error that :meth:`try_batch` returned for it, which counts as the first try."""
         try:
-            return self._report(claim, outcome, claim_next, failed)
+            return self._report(submission.claim, submission.outcome, submission.claim_next, failed)
         finally:
-            claim.end()
+            submission.claim.end()
 
-    def try_batch(self, batch: List[Tuple[Claim, Outcome]]) -> List[Union[Report, AgwpError, None]]:
-        """Sends outcomes of one :func:`batch_kind` in one request. Each that gets no :class:`Report` must be passed to :meth:`report`."""
-        calls = [(claim.job.job_id, _request_for(claim, outcome, None)) for claim, outcome in batch]
-        shared: SharedCalls[Any] = self._completions if isinstance(calls[0][1], CompleteJobRequest) else self._failures
-        results: List[Union[Report, AgwpError, None]] = []
-        for (claim, outcome), result in zip(batch, shared.send_batch(calls)):
-            if isinstance(result, Job):
-                claim.end()
-                results.append(Report(Result.TAKEN, outcome, result))
+    def try_batch(self, batch: List[Submission]) -> List[Union[Report, AgwpError, None]]:
+        """Sends completions, or failures, in one request. Each that gets no :class:`Report` must be passed to :meth:`report`."""
+        if len(batch) > 1 and not self._calls_for_many.are_tried():
+            return [None] * len(batch)
+        try:
+            results = self._send_batch(batch)
+        except AgwpError as failed:
+            if may_pass(failed) or len(batch) == 1:
+                return [failed] * len(batch)
+            # One entry is malformed, or the server has no batch operations.
+            _log.debug("%d reports are sent one by one: %s", len(batch), failed)
+            self._calls_for_many.refused(failed)
+            return [None] * len(batch)
+        reports: List[Union[Report, AgwpError, None]] = []
+        for submission, result in zip(batch, results):
+            if result.error is None:
+                submission.claim.end()
+                reports.append(Report(Result.TAKEN, submission.outcome, result.job))
             else:
-                results.append(result)
-        return results
+                # An unreachable database is no rejection of the report.
+                reports.append(None if result.error.code == "unavailable" else result.error)
+        return reports
+
+    def _send_batch(self, batch: List[Submission]) -> List[JobResult]:
+        first = batch[0].request
+        if len(batch) == 1:
+            job_id = batch[0].claim.job.job_id
+            job = self._client.complete_job(job_id, first) if isinstance(first, CompleteJobRequest) else self._client.fail_job(job_id, first)
+            return [JobResult(job, None, {})]
+        if isinstance(first, CompleteJobRequest):
+            completions = [JobCompletion(job_id=each.claim.job.job_id, completion=cast(CompleteJobRequest, each.request)) for each in batch]
+            return self._client.complete_jobs(CompleteJobsRequest(completions=completions, omit_jobs=True)).results
+        failures = [JobFailure(job_id=each.claim.job.job_id, failure=cast(FailJobRequest, each.request)) for each in batch]
+        return self._client.fail_jobs(FailJobsRequest(failures=failures)).results
 
     def _report(self, claim: Claim, outcome: Outcome, claim_next: Optional[ClaimNext], failed: Optional[AgwpError]) -> Report:
         try:
@@ -140,8 +158,7 @@ class Reports:
                 and now.attestation_digest == digest
             )
 
-        send = self._client.complete_job if _is_large(request) else self._completions.send
-        return self._until_known(claim, lambda: send(claim.job.job_id, request), taken, failed)
+        return self._until_known(claim, lambda: self._client.complete_job(claim.job.job_id, request), taken, failed)
 
     def _fail(self, claim: Claim, request: FailJobRequest, failed: Optional[AgwpError]) -> Tuple[Result, Optional[Job]]:
         def taken(now: Job) -> bool:
@@ -152,7 +169,7 @@ class Reports:
                 and now.last_error.reason == request.reason
             )
 
-        return self._until_known(claim, lambda: self._failures.send(claim.job.job_id, request), taken, failed)
+        return self._until_known(claim, lambda: self._client.fail_job(claim.job.job_id, request), taken, failed)
 
     def free_key(self, claim: Claim) -> None:
         """Reports that the handler of a cancelled job has stopped. The server rejects the call, but frees a key that the queue has kept."""
@@ -207,21 +224,21 @@ class Reports:
         return was_taken(now)
 
 
-def batch_kind(outcome: Outcome) -> Optional[type]:
-    """Outcomes of the same kind can share a request. None if the outcome is too large to share one."""
-    request = request_of(outcome)
-    return None if isinstance(request, CompleteJobRequest) and _is_large(request) else type(request)
-
-
 def _request_for(claim: Claim, outcome: Outcome, claim_next: Optional[ClaimNext]) -> Union[CompleteJobRequest, FailJobRequest]:
     request = request_of(outcome).model_copy(update={"worker": claim.label, "fencing_token": claim.fencing_token, "claim_next": claim_next})
     assert not isinstance(request, ReleaseJobRequest)
     return request
 
 
-def _is_large(request: CompleteJobRequest) -> bool:
-    attestation = 0 if request.attestation is None else len(request.attestation.body)
-    return attestation + len(str(request.result)) > _SHARED_CHARS_MAX
+def _size_of(request: Union[CompleteJobRequest, FailJobRequest]) -> int:
+    parts: List[object] = [request.claim_next and request.claim_next.queues]
+    size = _ENTRY_BYTES + len(request.worker)
+    if isinstance(request, CompleteJobRequest):
+        parts += request.summary, request.result, request.log_url
+        size += 0 if request.attestation is None else len(request.attestation.body) * 4 // 3
+    else:
+        parts += request.reason, request.message
+    return size + len(ascii(parts))
 
 
 def _is_of_holder(claim: Claim, now: Job) -> bool:

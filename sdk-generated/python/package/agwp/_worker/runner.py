@@ -9,6 +9,7 @@ from typing import Callable
 from agwp._outcome import Outcome
 from agwp._throttle import ThrottledWarning
 from agwp._worker.claim import Claim
+from agwp._worker.latch import Latch
 from agwp._worker.threads import Threads
 
 _log = logging.getLogger("agwp")
@@ -23,7 +24,7 @@ class Run:
     def __init__(self) -> None:
         self.outcome: Outcome | None = None
         self.abandoned = False
-        self.ended = threading.Event()
+        self.ended = Latch()
         self._first = threading.Lock()
 
     def end(self, *, abandoned: bool) -> bool:
@@ -49,7 +50,7 @@ class HandlerRunner:
         run = Run()
 
         def watch() -> None:
-            if claim.is_lost and not run.ended.is_set():
+            if claim.is_lost and not run.ended.wait(0):
                 self._threads.start("agwp-watchdog", lambda: self._watch(claim, run))
 
         claim.on_stop(watch)
@@ -57,6 +58,7 @@ class HandlerRunner:
             run.ended.wait()
         else:
             self._call(claim, run)
+        claim.clear_stop_actions()
         if run.abandoned:
             self.has_abandoned = True
             _log.error(_ABANDONED, claim.job.job_id, claim.why_lost)

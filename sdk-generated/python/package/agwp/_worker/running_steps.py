@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import threading
-from collections import Counter
 from collections.abc import Generator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import TYPE_CHECKING, Callable
+
+from agwp._worker.lazy import Lazy
 
 if TYPE_CHECKING:
     from agwp._worker.claim import Claim
@@ -25,13 +26,14 @@ def is_inside_step() -> bool:
 class RunningSteps:
     """Every wait ends when the claim is no longer held. Thread-safe."""
 
+    _changed = Lazy(threading.Condition)
+
     def __init__(self, claim: Claim) -> None:
         self._claim = claim
-        self._changed = threading.Condition()
         # The thread of each running step.
         self._steps: dict[object, int] = {}
         # The steps that cannot end before a call of children does.
-        self._blocked: Counter[object] = Counter()
+        self._blocked: list[object] = []
         self._releases = 0
 
     @property
@@ -58,15 +60,16 @@ class RunningSteps:
     def release(self) -> Generator[None, None, None]:
         """Waits for the other steps, and then marks a release as in flight."""
         with self._changed:
-            blocked = Counter([*_enclosing.get(), *(step for step, thread in self._steps.items() if thread == threading.get_ident())])
+            blocked = [*_enclosing.get(), *(step for step, thread in self._steps.items() if thread == threading.get_ident())]
             self._blocked += blocked
-            self._wait(lambda: self._steps.keys() <= self._blocked.keys())
+            self._wait(lambda: self._steps.keys() <= set(self._blocked))
             self._releases += 1
         try:
             yield
         finally:
             with self._changed:
-                self._blocked -= blocked
+                for step in blocked:
+                    self._blocked.remove(step)
                 self._releases -= 1
                 self._changed.notify_all()
 
@@ -75,6 +78,8 @@ class RunningSteps:
             self._wait(lambda: not self._releases)
 
     def await_idle(self) -> None:
+        if self.is_idle:
+            return
         with self._changed:
             self._wait(lambda: self.is_idle)
 

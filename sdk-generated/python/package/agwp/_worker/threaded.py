@@ -13,9 +13,9 @@ import uuid
 from contextvars import Context, ContextVar, copy_context
 from importlib import import_module
 from types import TracebackType
-from typing import Any, Callable, Dict, List, NoReturn, Optional, Sequence, Set, Type
+from typing import Any, Callable, Dict, List, NoReturn, Optional, Sequence, Set, Tuple, Type
 
-from agwp._client import BreakableCalls, Client, lenient
+from agwp._client import BreakableCalls, Client, lenient, transport_of
 from agwp._connection import Breaker
 from agwp._errors import AbandonedHandlerError, AgwpError, UnfencedServer, is_page_of_proxy, may_pass, retry_after
 from agwp._generated.messages import ClaimJobRequest, ClaimNext, Job, ReleaseJobRequest
@@ -27,7 +27,7 @@ from agwp._worker.claim import Claim, ClaimedJob, claim_of, steps_of
 from agwp._worker.heartbeats import Heartbeats
 from agwp._worker.last_words import tell_apart
 from agwp._worker.report_queue import ReportQueue
-from agwp._worker.reports import Report, Reports, Result
+from agwp._worker.reports import Report, Reports, Result, Submission
 from agwp._worker.runner import HandlerRunner, Run
 from agwp._worker.signals import on_shutdown_signal
 from agwp._worker.slots import Slots
@@ -39,7 +39,6 @@ _working_for: ContextVar[Optional[Worker]] = ContextVar("agwp_worker", default=N
 _LABEL = re.compile(r"[A-Za-z0-9._:/@-]{1,128}")
 _QUEUE = re.compile(r"[A-Za-z0-9._:-]{1,128}")
 _QUEUES_MAX = 32
-_JOBS_PER_CLAIM_MAX = 1_000
 _LEASE_SECONDS_MAX = 86_400
 _WAIT_SECONDS_MAX = 60
 # A worker that does not let the server wait must not keep it busy.
@@ -50,6 +49,7 @@ _PENDING_REPORTS_MAX = 1_000
 _UNAVAILABLE_PAUSE_SECONDS_MAX = 5.0
 _RELEASE_WITHIN_SECONDS = 30.0
 _NO_THREAD_PAUSE_SECONDS = 1.0
+_SLOT_WAIT_SECONDS_MAX = 1.0
 _QUIET_WAIT_SECONDS = 1.0
 # Waits without an end cannot be interrupted by a signal on every platform.
 _SIGNAL_SECONDS = 0.5
@@ -101,11 +101,11 @@ class Worker:
         handler: takes a :class:`ClaimedJob` and returns an :class:`Outcome`. A :class:`Router` is such a handler.
         lease_seconds: how long a claim is held without a heartbeat; one is sent at each third of it. 1..86400. Defaults to 60.
         wait_seconds: how long the server holds a claim open while there is no job. 0..60. Defaults to 20.
-        concurrency: how many jobs run at once; by default no more are held. 1..1000. Defaults to 1.
-        prefetch: how many claimed jobs may wait for a free slot. Their leases are renewed, their timeouts run while they wait, and
-            :meth:`stop` and :meth:`close` release them immediately. 0..1000. Defaults to 0.
+        concurrency: how many jobs run concurrently. 1..1000. Defaults to 1.
+        prefetch: how many claimed jobs may wait for a free slot. Their leases are renewed, and :meth:`stop` and :meth:`close` release them
+            immediately. 0..1000. Defaults to None, which is adaptive: about 0.1 seconds of work, and no job if the handlers are slower.
         max_pending_reports: how many outcomes may await the server's acknowledgement without occupying a slot. They are sent in batches,
-            and :meth:`close` flushes them. 0..1000. Defaults to 0: a job occupies its slot until its outcome is acknowledged.
+            and :meth:`close` flushes them. 0..1000. Defaults to None, which is adaptive: only the outcomes of quick handlers free their slots.
         grace: seconds :meth:`close` lets handlers run before it tells them to stop. 0 or more. Defaults to 10.
         require_fencing: works only on servers that say they check fencing tokens: on another the
             worker hands back what it was given and :meth:`run` raises :class:`UnfencedServer`. Defaults to False: the token is sent anyhow.
@@ -128,8 +128,8 @@ class Worker:
         lease_seconds: int = 60,
         wait_seconds: int = 20,
         concurrency: int = 1,
-        prefetch: int = 0,
-        max_pending_reports: int = 0,
+        prefetch: Optional[int] = None,
+        max_pending_reports: Optional[int] = None,
         grace: float = 10.0,
         require_fencing: bool = False,
         listener: Optional[WorkerListener] = None,
@@ -145,8 +145,8 @@ class Worker:
         _in_range("lease_seconds", lease_seconds, 1, _LEASE_SECONDS_MAX)
         _in_range("wait_seconds", wait_seconds, 0, _WAIT_SECONDS_MAX)
         _in_range("concurrency", concurrency, 1, _CONCURRENCY_MAX)
-        _in_range("prefetch", prefetch, 0, _PREFETCH_MAX)
-        _in_range("max_pending_reports", max_pending_reports, 0, _PENDING_REPORTS_MAX)
+        _in_range("prefetch", 0 if prefetch is None else prefetch, 0, _PREFETCH_MAX)
+        _in_range("max_pending_reports", 0 if max_pending_reports is None else max_pending_reports, 0, _PENDING_REPORTS_MAX)
         _in_range("max_abandoned_handlers", max_abandoned_handlers, 0, _CONCURRENCY_MAX)
         _require(not is_async(handler), "the handler is async: use an AsyncWorker")
         _require(not inspect.iscoroutinefunction(client.close), "the client is an AsyncClient: use a Client, or an AsyncWorker")
@@ -157,7 +157,7 @@ class Worker:
         self._handler = handler
         self._lease = lease_seconds
         self._wait = wait_seconds
-        self._capacity = concurrency + prefetch
+        self._is_prefetch_adaptive = prefetch is None
         self._grace = min(grace, threading.TIMEOUT_MAX)
         self._require_fencing = require_fencing
         self._listener = listener or WorkerListener()
@@ -167,18 +167,15 @@ class Worker:
         self._reports = Reports(client, lease_seconds)
         self._threads = Threads(lambda: _working_for.set(self))
         self._runner = HandlerRunner(self._outcome, max_abandoned_handlers, self._threads)
-        self._slots = Slots(concurrency, self._work_on, self._threads) if prefetch or max_pending_reports else None
-        self._report_queue = ReportQueue(max_pending_reports, self._reports, self._dequeue, self._threads) if max_pending_reports else None
+        self._slots = Slots(concurrency, prefetch, max_pending_reports, self._work, self._threads)
+        self._report_queue = ReportQueue(self._reports, self._acknowledged, self._threads)
         self._claim_call = Breaker()
         self._claiming = BreakableCalls(client, self._claim_call)
         self._changed = threading.Condition()
         self._claimer: Optional[threading.Thread] = None
         self._runs_in: Optional[int] = None
-        # The claims that count against the capacity: waiting, running, or blocked on a full report queue.
-        self._running: Set[Claim] = set()
-        # The claims whose handlers have neither returned nor been abandoned.
+        # The claims whose handlers have neither returned nor been abandoned. This set and the dict are changed without a lock: iterate over copies.
         self._handling: Set[Claim] = set()
-        self._queued: Set[Claim] = set()
         self._unanswered: Dict[Claim, Outcome] = {}
         self._closing = False
         self._was_answered = False
@@ -244,14 +241,13 @@ class Worker:
         try:
             with self._changed:
                 claimer = self._claimer
-                in_time = self._changed.wait_for(self._is_drained, self._grace)
+            in_time = self._slots.await_drained(self._grace)
         finally:
             if not in_time:
                 end_grace(self)
         self._await_handlers()
         give_up = time.monotonic() + _RELEASE_WITHIN_SECONDS
-        with self._changed:
-            self._changed.wait_for(self._is_drained, _RELEASE_WITHIN_SECONDS)
+        self._slots.await_drained(_RELEASE_WITHIN_SECONDS)
         if claimer is not None:
             claimer.join(max(0.0, give_up - time.monotonic()))
         self._tell_unanswered()
@@ -275,16 +271,11 @@ class Worker:
             log_left_running(self)
 
     def _jobs_in_handlers(self) -> str:
-        with self._changed:
-            return ", ".join(f"job {claim.job.job_id}" for claim in self._handling)
-
-    def _is_drained(self) -> bool:
-        return not self._running and not self._queued
+        return ", ".join(f"job {claim.job.job_id}" for claim in self._handling.copy())
 
     def _tell_unanswered(self) -> None:
         """Of the reports that have no answer yet, since the program may end before they have."""
-        with self._changed:
-            unanswered, self._unanswered = self._unanswered, {}
+        unanswered = {claim: outcome for claim in self._unanswered.copy() if (outcome := self._unanswered.pop(claim, None)) is not None}
         if not unanswered:
             return
 
@@ -302,92 +293,64 @@ class Worker:
     def _stop(self) -> None:
         if self._is_inherited():
             return
-        with self._changed:
-            self._closing = True
-            self._changed.notify_all()
+        self._closing = True
         self._claim_call.break_off()
-        self._close_slots()
+        self._release_in_background(self._slots.close())
 
-    def _close_slots(self) -> None:
-        if self._slots is not None and (waiting := self._slots.close()):
-            self._threads.start_or_call("agwp-release", lambda: self._release_all(waiting))
+    def _release_in_background(self, claims: List[Claim]) -> None:
+        if claims:
+            self._threads.start_or_call("agwp-release", lambda: self._release_unstarted(claims))
 
-    def _release_all(self, claims: List[Claim]) -> None:
+    def _release_unstarted(self, claims: List[Claim]) -> None:
+        """Releases claims that the slots have returned."""
+
         def release(claim: Claim) -> None:
             try:
                 self._release(claim)
             finally:
-                with self._changed:
-                    self._running.discard(claim)
-                    self._changed.notify_all()
+                self._slots.released()
 
         self._threads.for_each("agwp-release", release, claims)
-
-    def _held(self) -> List[Claim]:
-        with self._changed:
-            return list(self._running)
 
     def _claim_until_closed(self) -> None:
         _working_for.set(self)
         try:
-            while True:
-                with self._changed:
-                    self._changed.wait_for(lambda: self._closing or len(self._running) < self._capacity)
-                    if self._closing:
-                        return
-                    free = self._capacity - len(self._running)
+            backlog = False
+            while not self._closing and (demand := self._slots.await_demand(backlog)):
                 next_at = time.monotonic() + _EMPTY_CLAIMS_APART_SECONDS_MIN
-                claims = self._claims(self._request(str(uuid.uuid4()), self._wait, min(free, _JOBS_PER_CLAIM_MAX)))
-                if self._slots is None:
-                    for claim in claims:
-                        self._begin(claim)
-                else:
-                    self._add_to(self._slots, claims)
-                if not claims:
-                    # A job that was running during the claim may have enqueued another.
-                    if self._stops_when_empty and free == self._capacity:
-                        return
-                    with self._changed:
-                        self._changed.wait_for(lambda: self._closing, next_at - time.monotonic())
+                claims = self._claims(self._request(str(uuid.uuid4()), self._wait, demand.jobs, demand.jobs_ahead))
+                backlog = len(claims) > demand.jobs
+                if claims:
+                    self._start(claims, backlog)
+                # A job that was held during the claim may have enqueued or unblocked another.
+                elif self._stops_when_empty and demand.is_idle:
+                    return
+                elif demand.jobs:
+                    self._claim_call.broken.wait(next_at - time.monotonic())
         except BaseException as error:  # run() raises it on the caller's thread.
             self._error = error
             details = f" ({error.code}, HTTP {error.status})" if isinstance(error, AgwpError) else ""
             _log.error("worker %s stopped: %s%s", self._label, error, details)
-            self._close_slots()
+            self._release_in_background(self._slots.close())
 
-    def _add_to(self, slots: Slots, claims: List[Claim]) -> None:
-        with self._changed:
-            self._running.update(claims)
-        if not slots.add(claims):
-            self._release_all(claims)
-            with self._changed:
-                self._changed.wait_for(lambda: self._closing, _NO_THREAD_PAUSE_SECONDS)
+    def _start(self, claims: List[Claim], some_may_wait: bool) -> None:
+        rejected = self._slots.add(claims)
+        if some_may_wait and self._is_prefetch_adaptive:
+            received = claims[-1].received_at
+            alarms = transport_of(self._client).alarms
+            alarms.at(received + _SLOT_WAIT_SECONDS_MAX, lambda: self._release_in_background(self._slots.expire(received)))
+        if rejected:
+            self._release_unstarted(rejected)
+            self._claim_call.broken.wait(_NO_THREAD_PAUSE_SECONDS)
 
-    def _begin(self, claim: Claim) -> None:
-        with self._changed:
-            begun = not self._closing
-            if begun:
-                self._running.add(claim)
-        if not begun:
-            self._release(claim)
-            return
-        try:
-            threading.Thread(target=self._work_on, args=(claim,), name="agwp-handler", daemon=True).start()
-        except RuntimeError:
-            _log.error("the system gives no thread for a handler, so its job is handed back; raise the limit of processes, or lower the concurrency")
-            self._release(claim)
-            with self._changed:
-                self._running.discard(claim)
-                self._changed.notify_all()
-                self._changed.wait_for(lambda: self._closing, _NO_THREAD_PAUSE_SECONDS)
-
-    def _request(self, request_id: str, wait_seconds: int, jobs_max: int) -> ClaimJobRequest:
+    def _request(self, request_id: Optional[str], wait_seconds: int, jobs: int = 1, jobs_ahead: int = 0) -> ClaimJobRequest:
         return ClaimJobRequest(
             queues=self._queues,
             worker=self._label,
             lease_seconds=self._lease,
             wait_seconds=wait_seconds,
-            max_jobs=jobs_max,
+            max_jobs=jobs or None,
+            max_jobs_ahead=jobs_ahead or None,
             request_id=request_id,
         )
 
@@ -415,8 +378,7 @@ class Worker:
             late = self._is_late(first_sent, request.wait_seconds or 0)
             claims = [self._hold(job, late) for job in answer.jobs]
             if self._require_fencing and answer.fencing_enforced is not True:
-                for claim in claims:
-                    self._release(claim)
+                self._release_all(claims)
                 raise UnfencedServer()
             return claims
         if first_sent is not None:
@@ -430,43 +392,23 @@ class Worker:
     def _take_back(self, request: ClaimJobRequest) -> None:
         # The claim that was broken off may have been given jobs. Asked again under its id the server names them.
         try:
-            answer = self._client.claim_job(request.model_copy(update={"wait_seconds": 0}))
+            answer = self._client.claim_job(self._request(request.request_id, 0))
         except AgwpError as unreachable:
             _log.debug("could not ask for the jobs of the last claim, their leases will run out: %s", unreachable)
             return
-        if self._slots is not None:
-            self._release_all([self._hold(job, False) for job in answer.jobs])
-            return
-        for job in answer.jobs:
-            self._release(self._hold(job, False))
+        self._release_all([self._hold(job, False) for job in answer.jobs])
+
+    def _release_all(self, claims: List[Claim]) -> None:
+        self._threads.for_each("agwp-release", self._release, claims)
 
     def _hold(self, job: Job, late: bool) -> Claim:
         claim = Claim(self._client, job, self._label, self._lease, self._heartbeats)
         claim.start(late)
         return claim
 
-    def _work_on(self, first: Claim) -> None:
-        _working_for.set(self)
-        claim: Optional[Claim] = first
-        while claim is not None:
-            following: Optional[Claim] = None
-            try:
-                following = self._work(claim)
-            except BaseException:
-                # Else its heartbeats would go on for ever, with nobody at work.
-                claim.end()
-                raise
-            finally:
-                with self._changed:
-                    self._running.discard(claim)
-                    if following is not None:
-                        self._running.add(following)
-                    self._changed.notify_all()
-            claim = following
-
     def _work(self, claim: Claim) -> Optional[Claim]:
         """The claim that the report of this one was given; None for none."""
-        if self._slots is not None and (not claim.may_start() or self._closing):
+        if not claim.may_start() or self._closing:
             # For a lost claim, this only notifies the listener.
             self._release(claim)
             return None
@@ -490,49 +432,51 @@ class Worker:
         return None
 
     def _run_handler(self, claim: Claim) -> Optional[Run]:
-        with self._changed:
+        self._handling.add(claim)
+        try:
             # One that a report was given may not have been among those that end_grace has told.
             if self._draining:
                 return None
-            self._handling.add(claim)
-        try:
-            return self._runner.run(claim)
+            started = time.monotonic()
+            run = self._runner.run(claim)
+            self._slots.record_run(time.monotonic() - started)
+            return run
         finally:
-            with self._changed:
-                self._handling.remove(claim)
-                if self._closing:
+            self._handling.remove(claim)
+            if self._closing:
+                with self._changed:
                     self._changed.notify_all()
 
     def _report(self, claim: Claim, outcome: Outcome) -> Optional[Claim]:
-        with self._changed:
-            self._unanswered[claim] = outcome
+        self._unanswered[claim] = outcome
         claim.log.close()
-        if self._report_queue is not None:
-            with self._changed:
-                self._queued.add(claim)
-            # The next handler may reuse parts of the result before this report is sent.
-            self._report_queue.add(claim, snapshot(outcome))
+        if not claim.is_last_attempt and self._slots.reserve_report():
+            try:
+                # The next handler may reuse parts of the result before this report is sent.
+                submission = Submission(claim, snapshot(outcome), None)
+            except BaseException:
+                self._slots.acknowledged(1)
+                raise
+            self._report_queue.add(submission)
             return None
         claim_next = None
-        if self._slots is None and not self._closing:
+        if not self._closing and self._slots.needs_next_job():
             claim_next = ClaimNext(queues=self._queues, lease_seconds=self._lease, request_id=str(uuid.uuid4()))
         sent = time.monotonic()
-        report = self._reports.report(claim, outcome, claim_next)
+        report = self._report_queue.report(Submission(claim, outcome, claim_next))
         self._tell_result(claim, report)
         return None if claim_next is None else self._given(claim_next, report.answer, sent)
 
-    def _dequeue(self, claim: Claim, report: Report) -> None:
-        try:
-            self._tell_result(claim, report)
-        finally:
-            with self._changed:
-                self._queued.discard(claim)
-                if not self._queued:
-                    self._changed.notify_all()
+    def _acknowledged(self, reports: List[Tuple[Claim, Report]]) -> None:
+        for claim, report in reports:
+            try:
+                self._tell_result(claim, report)
+            except BaseException:  # noqa: BLE001 - The other reports of the batch must finish too.
+                _log.exception("job %s: the listener failed", claim.job.job_id)
+        self._slots.acknowledged(len(reports))
 
     def _tell_result(self, claim: Claim, report: Report) -> None:
-        with self._changed:
-            was_told = self._unanswered.pop(claim, None) is None
+        was_told = self._unanswered.pop(claim, None) is None
         if report.result is Result.TAKEN:
             self._tell("reported", claim.job, report.outcome)
         elif report.result is Result.LOST:
@@ -544,7 +488,7 @@ class Worker:
         """When nobody heard the answer to a report the job is asked for under the same id, which claims one if the report did not."""
         try:
             if answer is None:
-                given = self._claims(self._request(str(claim_next.request_id), 0, 1), sent)
+                given = self._claims(self._request(claim_next.request_id, 0), sent)
             else:
                 # Every server that returns a next job checks fencing tokens, so require_fencing needs no check here.
                 given = [self._hold(answer.next_job, self._is_late(sent, 0))] if answer.next_job else []
@@ -618,7 +562,7 @@ def _import_what_jobs_need() -> None:
 def end_grace(worker: Worker) -> None:
     """Tells its handlers to stop; their claims are handed back, unless they finish undisturbed."""
     worker._draining = True  # pyright: ignore[reportPrivateUsage]  # Hidden from users, not from its own module.
-    for claim in worker._held():  # pyright: ignore[reportPrivateUsage]
+    for claim in worker._slots.busy():  # pyright: ignore[reportPrivateUsage]
         claim.stop_handler()
 
 

@@ -35,5 +35,10 @@ class Attempts:
         return Outcome.dead(reason, prefix + cut(message[len(prefix) - TEXT_CHARS_MAX :]))
 
 
+def can_lower_attempts(backend_max: int | None) -> bool:
+    """Whether the limit can end a job before the attempt that the server considers its last."""
+    return backend_max is not None and backend_max < _SERVER_DEFAULT
+
+
 def _last_attempt(number: int) -> str:
     return f"Attempt {number} was the last.\n"

@@ -11,8 +11,9 @@ from django.tasks import DEFAULT_TASK_BACKEND_ALIAS, task_backends
 
 from agwp._errors import AgwpError
 from agwp._worker_options import EXIT_REJECTED, add_worker_options, run_worker
+from agwp.django._attempts import can_lower_attempts
 from agwp.django._runner import TaskRunner
-from agwp.django.backend import AgwpBackend
+from agwp.django.backend import AgwpBackend, max_attempts_of
 
 
 class Command(BaseCommand):
@@ -31,10 +32,12 @@ class Command(BaseCommand):
         if not queues:
             raise CommandError(f"TASKS[{alias!r}]['QUEUES'] is empty, so --queue is required")
         backend.import_tasks()
+        # The server would return a job ahead on its lowered last attempt, and a crash would then fail a task that never started.
+        batching = not any(can_lower_attempts(max_attempts_of(each)) for each in task_backends.all() if isinstance(each, AgwpBackend))
         # Tasks run on other threads, which have their own connections.
         connections.close_all()
         try:
-            run_worker(Namespace(**options), backend.client, queues, TaskRunner(backend))
+            run_worker(Namespace(**options), backend.client, queues, TaskRunner(backend), batching=batching)
         except AgwpError as error:
             raise CommandError(error, returncode=EXIT_REJECTED) from error
         except ValueError as error:
