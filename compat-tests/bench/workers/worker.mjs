@@ -2,7 +2,7 @@
 import { pathToFileURL } from 'node:url';
 
 const [sdk, server, queue, ...rest] = process.argv.slice(2);
-const [prefetch, maxPendingReports, concurrency, warmUpJobs, jobs] = rest.map(Number);
+const [concurrency, warmUpJobs, jobs] = rest.map(Number);
 const { AgwpClient, Outcome, Worker } = await import(pathToFileURL(sdk).href);
 
 let reports = 0;
@@ -17,5 +17,5 @@ function reported() {
   }
 }
 
-const options = { prefetch, maxPendingReports, handler: () => Outcome.passed() };
-await new Worker(new AgwpClient(server), { label: 'w1', queues: [queue], concurrency, listener: { reported }, ...options }).run();
+const handler = () => Outcome.passed();
+await new Worker(new AgwpClient(server), { label: 'w1', queues: [queue], concurrency, listener: { reported }, handler }).run();

@@ -4,12 +4,10 @@ import platform
 import sys
 import threading
 import time
-from typing import Any
 
 import agwp
 
-server, queue, prefetch, max_pending_reports, callers, warm_up_jobs, jobs = sys.argv[1:]
-options: dict[str, Any] = {"prefetch": int(prefetch), "max_pending_reports": int(max_pending_reports)}
+server, queue, callers, warm_up_jobs, jobs = sys.argv[1:]
 
 
 class Stopwatch(agwp.WorkerListener):
@@ -38,5 +36,5 @@ def pass_at_once(job: agwp.ClaimedJob) -> agwp.Outcome:
 
 with agwp.Client(server) as client:
     stopwatch = Stopwatch(int(warm_up_jobs), int(jobs))
-    with agwp.Worker(client, "w1", [queue], pass_at_once, concurrency=int(callers), listener=stopwatch, **options) as worker:
+    with agwp.Worker(client, "w1", [queue], pass_at_once, concurrency=int(callers), listener=stopwatch) as worker:
         worker.run()

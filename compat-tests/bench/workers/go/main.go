@@ -16,8 +16,7 @@ import (
 
 func main() {
 	server, queue := os.Args[1], os.Args[2]
-	prefetch, maxPendingReports := number(os.Args[3]), number(os.Args[4])
-	callers, warmUpJobs, jobs := number(os.Args[5]), number(os.Args[6]), number(os.Args[7])
+	callers, warmUpJobs, jobs := number(os.Args[3]), number(os.Args[4]), number(os.Args[5])
 	client, err := agwp.NewClient(server)
 	check(err)
 	worker, err := agwp.NewWorker(client, "w1", []string{queue},
@@ -25,8 +24,6 @@ func main() {
 			return agwp.Passed(""), nil
 		},
 		agwp.WithConcurrency(callers),
-		agwp.WithPrefetch(prefetch),
-		agwp.WithMaxPendingReports(maxPendingReports),
 		agwp.WithListener(agwp.Listener{Reported: stopwatch(int64(warmUpJobs), int64(jobs))}))
 	check(err)
 	check(worker.Run(context.Background()))

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -53,8 +52,9 @@ public final class Bench implements Callable<Integer> {
   @Option(names = "--sdk", paramLabel = "JAR", description = "The ag-worker.jar to measure (default: the checkout's).")
   private Path sdk = Path.of("../../sdk-java/worker/target/ag-worker.jar").toAbsolutePath();
 
-  @Option(names = "--start-up-against", paramLabel = "JAR", description = "Also time the start-up of this agwp-server.jar, in turns.")
-  private Optional<Path> otherServer = Optional.empty();
+  @Option(names = "--baseline", paramLabel = "DIRECTORY",
+      description = "Also measure the single calls, the Java and Python workers and the start-up of this built checkout.")
+  private Optional<Path> baseline = Optional.empty();
 
   @Option(names = "--commit", defaultValue = "unknown", hidden = true)
   private String commit;
@@ -77,8 +77,7 @@ public final class Bench implements Callable<Integer> {
       warmUpSeconds = 1;
     }
     Files.createDirectories(Folders.SCRATCH);
-    List<Path> jars = Stream.concat(Stream.of(server), otherServer.stream()).map(this::named).toList();
-    try (Postgres postgres = Postgres.start(); Roster roster = new Roster(postgres, jars, named(sdk), quick)) {
+    try (Postgres postgres = Postgres.start(); Roster roster = new Roster(postgres, named(server), named(sdk), baseline.map(this::named), quick)) {
       List<Row> rows = roster.rows.stream().filter(row -> isWanted(row.id())).toList();
       List<Probe> probes = roster.probes.stream().filter(probe -> isWanted(probe.name())).toList();
       if (list) {

@@ -1,5 +1,7 @@
 package dev.agwp.bench.measure;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -27,8 +29,12 @@ public record Spread(List<Double> rounds) {
     return rounds.stream().max(Double::compare).orElseThrow();
   }
 
-  /** Whole numbers from 100 on; below that two digits after the point, as milliseconds need. */
+  /** Rounds to two significant digits, because rounds differ by more than that. */
   public static String shown(double value) {
-    return String.format(Locale.ROOT, value >= 100 ? "%,.0f" : "%.2f", value);
+    if (!Double.isFinite(value)) {
+      return String.valueOf(value);
+    }
+    BigDecimal rounded = BigDecimal.valueOf(value).round(new MathContext(2));
+    return String.format(Locale.ROOT, "%,." + Math.max(0, rounded.scale()) + "f", rounded);
   }
 }

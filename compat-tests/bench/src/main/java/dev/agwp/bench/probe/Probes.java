@@ -40,7 +40,7 @@ public final class Probes {
       Map<String, Double> figures = new LinkedHashMap<>();
       figures.put("time to readiness, s", seconds.get(0).median());
       if (jars.size() > 1) {
-        figures.put("the other jar, s", seconds.get(1).median());
+        figures.put("baseline, s", seconds.get(1).median());
         figures.put("ratio", seconds.get(0).to(seconds.get(1)));
       }
       return figures;

@@ -66,7 +66,11 @@ public final class Agwp implements AutoCloseable {
   }
 
   public static String enqueueing(String queue) {
-    return "{\"queue\":\"" + queue + "\",\"payload\":" + PAYLOAD + "}";
+    return enqueueing(queue, "");
+  }
+
+  private static String enqueueing(String queue, String fields) {
+    return "{\"queue\":\"" + queue + "\",\"payload\":" + PAYLOAD + fields + "}";
   }
 
   /** Starts the server on first use, and waits until it is ready. */
@@ -133,12 +137,16 @@ public final class Agwp implements AutoCloseable {
 
   /** Deletes all jobs, enqueues this many in a new queue, and returns the queue's name. */
   public String fill(int jobs) throws IOException, SQLException, InterruptedException {
+    return fill(jobs, "");
+  }
+
+  String fill(int jobs, String jobFields) throws IOException, SQLException, InterruptedException {
     uri();
     try (Connection connection = DriverManager.getConnection(jdbcUrl)) {
       Sql.run(connection, "empty-" + (onPostgres() ? "postgresql" : "sqlite") + (hasDefinitions(connection) ? "" : "-1.x") + ".sql");
     }
     String queue = nextQueue();
-    enqueue(queue, jobs, JOBS_PER_ENQUEUE, FILLING_PRODUCERS);
+    send(enqueueing(queue, jobFields), jobs, JOBS_PER_ENQUEUE, FILLING_PRODUCERS);
     awaitSealed();
     return queue;
   }
@@ -161,8 +169,11 @@ public final class Agwp implements AutoCloseable {
 
   /** Enqueues exactly this many jobs from concurrent producers. A batch size of 1 uses the operation for single jobs. */
   public Contender.Result enqueue(String queue, int jobs, int batchSize, int producers) throws IOException, SQLException, InterruptedException {
+    return send(enqueueing(queue), jobs, batchSize, producers);
+  }
+
+  private Contender.Result send(String job, int jobs, int batchSize, int producers) throws IOException, SQLException, InterruptedException {
     URI uri = uri();
-    String job = enqueueing(queue);
     AtomicInteger left = new AtomicInteger(jobs);
     return Callers.run(jobs, producers, uri, (http, number) -> {
       int size = Math.min(batchSize, left.getAndAdd(-batchSize));

@@ -57,12 +57,7 @@ final class JavaWorker {
   }
 
   private static Worker worker(Worker.Builder builder, WorkerOptions options, Stopwatch stopwatch) {
-    if (options == WorkerOptions.PREFETCHING) {
-      builder.prefetch(options.prefetch).maxPendingReports(options.maxPendingReports);
-    } else if (options != WorkerOptions.DEFAULTS) {
-      builder.adaptiveBatching();
-    }
-    byte[] statement = (options == WorkerOptions.ADAPTIVE_ATTESTED ? Agwp.STATEMENT : "").getBytes(StandardCharsets.UTF_8);
+    byte[] statement = (options == WorkerOptions.ATTESTED ? Agwp.STATEMENT : "").getBytes(StandardCharsets.UTF_8);
     return builder.listener(stopwatch).handler(job -> {
       stopwatch.start();
       return statement.length == 0 ? Outcome.passed(null) : Outcome.passed(null).withAttestation("application/vnd.in-toto+json", statement);

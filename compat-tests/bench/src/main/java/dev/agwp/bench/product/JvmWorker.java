@@ -31,7 +31,7 @@ public record JvmWorker(String label, Agwp server, WorkerJvm jvm, WorkerOptions 
 
   @Override
   public Result run(int jobs, int callers) throws IOException, SQLException, InterruptedException {
-    return drain(server.fill(jobs), jobs, callers, pid -> result -> {});
+    return drain(server.fill(jobs, options.jobFields()), jobs, callers, pid -> result -> {});
   }
 
   /** Returns the number of jobs that a new worker completes in this time. */

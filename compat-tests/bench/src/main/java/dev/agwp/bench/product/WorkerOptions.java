@@ -1,24 +1,25 @@
 package dev.agwp.bench.product;
 
-/** How an SDK worker is configured. Only the Java worker has the adaptive mode. */
+/** How the Java worker and its jobs differ from the defaults. */
 public enum WorkerOptions {
-  DEFAULTS("defaults", 0, 0),
-  PREFETCHING("prefetching", 200, 400),
-  ADAPTIVE("adaptive", 0, 0),
-  ADAPTIVE_ATTESTED("adaptive, with attestation", 0, 0);
+  DEFAULTS("defaults"),
+  ATTESTED("with attestation"),
+  /** Such jobs are never claimed ahead, and their results are sent immediately. */
+  SINGLE_ATTEMPT("jobs with one attempt");
 
   private final String label;
-  final int prefetch;
-  final int maxPendingReports;
 
-  WorkerOptions(String label, int prefetch, int maxPendingReports) {
+  WorkerOptions(String label) {
     this.label = label;
-    this.prefetch = prefetch;
-    this.maxPendingReports = maxPendingReports;
   }
 
   /** For example, {@code AGWP Go worker, defaults}. */
   public String describe(String worker) {
     return "AGWP " + worker + ", " + label;
+  }
+
+  /** Returns the further members of each job's JSON object. */
+  String jobFields() {
+    return this == SINGLE_ATTEMPT ? ",\"max_attempts\":1" : "";
   }
 }

@@ -29,6 +29,7 @@ final class Chart {
 
   static String of(Map<Row, Spread> throughput) {
     List<Map.Entry<Row, Spread>> fastestFirst = new ArrayList<>(throughput.entrySet());
+    fastestFirst.removeIf(entry -> entry.getKey().id().startsWith(Report.BASELINE));
     fastestFirst.sort(Comparator.comparingDouble((Map.Entry<Row, Spread> entry) -> entry.getValue().median()).reversed());
     double most = throughput.values().stream().mapToDouble(Spread::max).max().orElse(1);
     int height = TOP + ROW * fastestFirst.size() + MARGIN;

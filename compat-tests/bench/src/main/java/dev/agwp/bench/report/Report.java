@@ -14,7 +14,9 @@ import java.util.stream.Collectors;
 
 /** Collects the results of a run, and writes them as two tables and a chart. */
 public final class Report {
-  public static final String JAVA_WORKER = "worker-java-adaptive-64";
+  public static final String JAVA_WORKER = "worker-java-64";
+  /** The prefix of the rows of an earlier release, which the chart leaves out. */
+  public static final String BASELINE = "baseline-";
   public static final String JAVA_WORKER_ON_SQLITE = "worker-sqlite-64";
 
   private final Map<Row, Spread> throughput = new LinkedHashMap<>();
