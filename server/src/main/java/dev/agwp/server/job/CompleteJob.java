@@ -17,7 +17,9 @@ import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -44,23 +46,26 @@ public final class CompleteJob {
   }
 
   Job one(RequestContext context, String jobId, CompleteJobRequest request) {
-    return ManyCalls.toJob(context.caller(), execute(context, List.of(completion(context, jobId, request))).get(0));
+    return ManyCalls.toJob(context.caller(), execute(context, List.of(completion(context, jobId, request, true))).get(0));
   }
 
   JobResults all(RequestContext context, List<JobCompletion> requests, boolean omitJobs) {
     List<Completion> completions = ManyCalls.of("completions", "completion", requests,
-        each -> completion(context, each.getJobId(), each.getCompletion()));
+        each -> completion(context, each.getJobId(), each.getCompletion(), !omitJobs));
     refuseAllForOne(context, completions);
-    return ManyCalls.toMessage(context.caller(), execute(context, completions), index -> omitJobs && completions.get(index).next() == null);
+    return ManyCalls.toMessage(context.caller(), execute(context, completions), index -> !completions.get(index).returnsJob());
   }
 
   private List<WriteResult> execute(RequestContext context, List<Completion> completions) {
     List<WriteResult> results = executor.execute(context, completions);
+    Map<Series, Integer> counts = new HashMap<>();
     for (int i = 0; i < results.size(); i++) {
       if (results.get(i) instanceof Applied applied) {
-        count(completions.get(i), applied.jobs().get(0).queue());
+        Evidence evidence = completions.get(i).evidence();
+        counts.merge(new Series(applied.jobs().get(0).queue(), evidence == null ? "none" : evidence.kind()), 1, Integer::sum);
       }
     }
+    counts.forEach(this::count);
     return results;
   }
 
@@ -80,19 +85,22 @@ public final class CompleteJob {
     }
   }
 
-  private void count(Completion completion, String queue) {
+  private record Series(String queue, String attestationKind) {}
+
+  private void count(Series series, int completions) {
+    String queue = series.queue();
     if (countedQueues.size() < COUNTED_QUEUES_MAX) {
       countedQueues.add(queue);
     }
     Counter.builder("agwp.attestations")
         .description("Completions that finished a job, by the kind of attestation")
         .tag("queue", countedQueues.contains(queue) ? queue : "*")
-        .tag("kind", completion.evidence() == null ? "none" : completion.evidence().kind())
+        .tag("kind", series.attestationKind())
         .register(metrics)
-        .increment();
+        .increment(completions);
   }
 
-  private Completion completion(RequestContext context, String jobId, CompleteJobRequest request) {
+  private Completion completion(RequestContext context, String jobId, CompleteJobRequest request, boolean returnsJob) {
     HolderCall call = executor.newCall(context, request.getWorker(), jobId, request.getFencingToken());
     StoredAttestation attestation = StoredAttestation.of(request.getAttestation(), compress);
     return new Completion(
@@ -102,6 +110,7 @@ public final class CompleteJob {
         JsonObject.text("result", request.getResult()),
         request.getLogUrl(),
         Evidence.of(context, attestation, jobId, keys),
-        Claiming.next(context.caller(), call, request.getClaimNext()));
+        Claiming.next(context.caller(), call, request.getClaimNext()),
+        returnsJob || request.getClaimNext() != null);
   }
 }

@@ -66,6 +66,8 @@ final class HolderCallExecutor {
     byJobId.putAll(rejections.rejectLostClaims(deadline,
         calls.stream().filter(call -> byJobId.get(call.jobId()) instanceof RetryAlone && !claimedNext.contains(call.jobId())).toList()));
 
+    retryLockedTogether(deadline, calls, byJobId);
+
     List<WriteResult> results = new ArrayList<>();
     for (OfHolder call : calls) {
       WriteResult result = hidden.contains(call.jobId()) ? rejections.rejectHidden(deadline, call) : requireNonNull(byJobId.get(call.jobId()));
@@ -86,6 +88,19 @@ final class HolderCallExecutor {
     Map<String, WriteResult> byJobId = new HashMap<>();
     calls.forEach(call -> byJobId.put(call.jobId(), results.next()));
     return byJobId;
+  }
+
+  /**
+   * A batch skips locked jobs, and a concurrent claim locks all the jobs that it was too late for. The first retry waits for that transaction to end,
+   * so that the other calls can share a batch again.
+   */
+  private void retryLockedTogether(Deadline deadline, List<? extends OfHolder> calls, Map<String, WriteResult> byJobId) {
+    List<? extends OfHolder> missed = calls.stream()
+        .filter(call -> byJobId.get(call.jobId()) instanceof RetryAlone && call.call().token().isGiven() && call.next() == null).toList();
+    if (missed.size() > 2) {
+      byJobId.put(missed.get(0).jobId(), retryAlone(deadline, missed.get(0), Set.of()));
+      byJobId.putAll(write(deadline, missed.subList(1, missed.size())));
+    }
   }
 
   private static void addClaimedNext(WriteResult result, Set<String> jobIds) {

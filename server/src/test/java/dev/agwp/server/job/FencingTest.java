@@ -187,7 +187,7 @@ final class FencingTest {
   }
 
   private static Completion completion(String jobId, Long token) {
-    return new Completion(call(jobId, token), "passed", null, null, null, null, null);
+    return new Completion(call(jobId, token), "passed", null, null, null, null, null, true);
   }
 
   private static HolderCall call(String jobId, Long token) {

@@ -1,14 +1,21 @@
 package dev.agwp.server.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -88,6 +95,22 @@ final class ManyCallsTest {
       assertThat(results.at("/2/job/next_job/job_id").asText()).isEqualTo(next);
     }
     assertThat(api.job(plain).get("state").asText()).isEqualTo("succeeded");
+  }
+
+  @Test
+  void calls_whose_jobs_were_locked_share_a_batch_once_the_locks_are_gone() throws SQLException {
+    try (TestDatabase database = TestDatabase.postgresql(); Connection other = database.connect(); Statement locks = other.createStatement()) {
+      Api api = database.serve();
+      List<String> jobs = claimed(api, 50);
+      locks.execute("begin; select seq from job for update");
+      CompletableFuture<JsonNode> results = CompletableFuture.supplyAsync(() -> many(api, "complete", jobs, TOKEN + ", \"outcome\": \"passed\""));
+      await().pollInterval(Duration.ofMillis(10)).until(
+          () -> database.number("select count(*) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'") == 1);
+      locks.execute("rollback");
+
+      assertThat(results.join().findValuesAsText("state")).hasSize(50).containsOnly("succeeded");
+      assertThat(database.number("select count(distinct cast(xmin as text)) from job")).as("transactions").isEqualTo(2);
+    }
   }
 
   @EveryDatabase

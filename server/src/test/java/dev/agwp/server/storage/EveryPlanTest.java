@@ -39,7 +39,9 @@ final class EveryPlanTest {
   private static final List<String> AT_AN_END = List.of("AuditMapper.removeCut audit_event_pkey", "SearchMapper.lastSeq job_pkey",
       "DependencyMapper.anyUnsettled job_dependency_unsettled", "DependencyMapper.takeUnsettled job_dependency_unsettled",
       "FairMapper.find job_pkey", "DatabaseMapper.raiseSequences job_pkey", "DatabaseMapper.sequencesBehind job_pkey",
-      "DatabaseMapper.writtenAhead job_pkey", "IdentityMapper.raiseTokens job_pkey");
+      "DatabaseMapper.writtenAhead job_pkey", "IdentityMapper.raiseTokens job_pkey", "ClaimMapper.claim job_deadline_pkey",
+      "ClaimMapper.claimFromAny job_deadline_pkey", "ClaimMapper.claimFromBookmarks job_deadline_pkey",
+      "ClaimMapper.countJobsThatMayWait job_deadline_pkey");
   /** After a restore or an upgrade, and the report that is chosen where it is the quicker one. */
   private static final List<String> MEANT_TO_READ_ALL =
       List.of("LeaseMapper.endAll lease", "LeaseMapper.endAllPaths lease_path_of_lease", "QueueMapper.loadsByWalk job_due",

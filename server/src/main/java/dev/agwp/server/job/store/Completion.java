@@ -14,6 +14,7 @@ import java.util.Set;
  *
  * @param evidence null for none
  * @param next null for nothing
+ * @param returnsJob whether the response contains the job
  */
 public record Completion(
     @JsonUnwrapped HolderCall call,
@@ -22,7 +23,8 @@ public record Completion(
     String result,
     String logUrl,
     @JsonIgnore Evidence evidence,
-    @JsonIgnore Claiming next) implements OfHolder {
+    @JsonIgnore Claiming next,
+    @JsonIgnore boolean returnsJob) implements OfHolder {
 
   @JsonProperty
   public String attestationDigest() {

@@ -23,7 +23,12 @@ public interface HolderMapper {
 
   List<JobRow> heartbeat(@Param("rows") List<Heartbeat> heartbeats, @Param("withPayload") boolean withPayload);
 
-  List<JobRow> complete(@Param("rows") List<Completion> completions);
+  default List<JobRow> complete(List<Completion> completions) {
+    return complete(completions, completions.stream().anyMatch(Completion::returnsJob));
+  }
+
+  /** @param withDefinition whether the rows have their payloads, options and labels */
+  List<JobRow> complete(@Param("rows") List<Completion> completions, @Param("withDefinition") boolean withDefinition);
 
   List<JobRow> fail(@Param("rows") List<Failure> failures);
 

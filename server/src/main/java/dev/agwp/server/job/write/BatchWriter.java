@@ -3,6 +3,7 @@ package dev.agwp.server.job.write;
 import static java.util.Comparator.comparing;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.partitioningBy;
 
 import dev.agwp.server.attestation.AttestationMapper;
 import dev.agwp.server.attestation.SignedResult;
@@ -192,7 +193,10 @@ public final class BatchWriter {
   private List<WriteResult> write(Transaction tx, List<? extends JobCall> calls) {
     IdentityHashMap<JobCall, List<JobRow>> jobs = new IdentityHashMap<>();
     HolderMapper mapper = HolderMapper.of(tx);
-    update(tx, only(Completion.class, calls), completions -> complete(tx, completions), jobs);
+    Map<Boolean, List<Completion>> byReturnsJob = only(Completion.class, calls).stream().collect(partitioningBy(Completion::returnsJob));
+    update(tx, requireNonNull(byReturnsJob.get(true)), completions -> complete(tx, completions), jobs);
+    // These rows have no payloads, so they need no smaller statements.
+    updateInOneStatement(tx, requireNonNull(byReturnsJob.get(false)), completions -> complete(tx, completions), jobs);
     update(tx, only(Failure.class, calls), mapper::fail, jobs);
     update(tx, only(Release.class, calls), mapper::release, jobs);
     update(tx, only(Heartbeat.class, calls), mapper::heartbeat, jobs);
@@ -216,6 +220,9 @@ public final class BatchWriter {
 
   private <C extends OfHolder> void updateInOneStatement(
       Transaction tx, List<C> calls, Function<List<C>, List<JobRow>> statement, IdentityHashMap<JobCall, List<JobRow>> jobs) {
+    if (calls.isEmpty()) {
+      return;
+    }
     Map<String, JobRow> changed = JobRow.byId(statement.apply(calls));
     List<C> applied = calls.stream().filter(call -> changed.containsKey(call.jobId())).toList();
     applied.forEach(call -> jobs.put(call, List.of(changed.get(call.jobId()))));

@@ -21,7 +21,6 @@
     ),
     given as materialized (select <include refid="dialect.json"/> as requests),
     <include refid="claim_candidates"/>
-    returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </select>
 
   <!-- "stops" is 1 for a job that ends the claiming ahead. A request that claims ahead has a statement of its own. -->
@@ -115,8 +114,20 @@
            progress = null,
            status_message = null,
            updated_at = (select now_ms from clock)
+    <include refid="from_picked"/>
+  </sql>
+
+  <!-- PostgreSQL reads each definition once. SQLite's RETURNING can only use subqueries, which need a lookup each. -->
+  <sql id="from_picked" databaseId="postgresql">
+      from picked,
+           lateral (select labels, options, payload from job_definition where job_definition.seq = picked_seq offset 0) as definition
+     where seq = picked_seq
+    returning <include refid="dev.agwp.server.job.store.JobMapper.state_columns"/>, labels, options, payload
+  </sql>
+  <sql id="from_picked" databaseId="sqlite">
       from picked
      where seq = picked_seq
+    returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </sql>
 
   <sql id="may_be_claimed">
@@ -149,7 +160,6 @@
     ),
     given as materialized (select <include refid="dialect.json"/> as requests),
     <include refid="claim_candidates"/>
-    returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </select>
 
   <!--
@@ -190,7 +200,6 @@
     ),
     given as materialized (select <include refid="dialect.json"/> as requests),
     <include refid="claim_candidates"/>
-    returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </select>
 
   <!--
@@ -251,7 +260,6 @@
     candidate as materialized (<include refid="within_limits"/>),
     given as materialized (select <include refid="dialect.json"/> as requests),
     <include refid="continue_with_candidates"/>
-    returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </select>
 
   <!-- The keys of the parameter queues that claimed jobs and kept keys are using. -->

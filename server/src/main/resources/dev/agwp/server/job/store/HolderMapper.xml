@@ -124,7 +124,10 @@
                         where name = job.queue
                           and (attestation in ('required', 'signed') and not is_faultless
                                or attestation = 'signed' and new_attestation_key_id is null))
-    returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
+    returning <include refid="dev.agwp.server.job.store.JobMapper.state_columns"/>,
+              case when #{withDefinition} then (select labels <include refid="dev.agwp.server.job.store.JobMapper.of_job"/>) end as labels,
+              case when #{withDefinition} then <include refid="dev.agwp.server.job.store.JobMapper.options"/> end as options,
+              case when #{withDefinition} then (select payload <include refid="dev.agwp.server.job.store.JobMapper.of_job"/>) end as payload
   </select>
 
   <!--

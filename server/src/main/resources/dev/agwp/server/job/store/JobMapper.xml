@@ -23,11 +23,15 @@
     seq, job_id, queue, state, outcome, attempts, run_at, updated_at, linked is not null as linked, in_sequence, blocked_by
   </sql>
 
-  <sql id="columns_but_payload">
+  <sql id="state_columns">
     seq, job_id, queue, state, priority, attempts, attempts_used, max_attempts, timeout_seconds, claimed_by, lease_expires_at, claim_request_id,
     claim_position, case when claimed_number = attempts then claimed_at end as claimed_at, expired_attempt, measured_ms, progress, status_message,
     run_at, created_at, updated_at, finished_at, outcome, summary, result, log_url, attestation_digest, attestation_key_id, error_reason,
-    error_message, error_at, unique_key, concurrency_key, subject_digest, traceparent, linked is not null as linked, in_sequence, blocked_by,
+    error_message, error_at, unique_key, concurrency_key, subject_digest, traceparent, linked is not null as linked, in_sequence, blocked_by
+  </sql>
+
+  <sql id="columns_but_payload">
+    <include refid="dev.agwp.server.job.store.JobMapper.state_columns"/>,
     (select labels <include refid="dev.agwp.server.job.store.JobMapper.of_job"/>) as labels,
     <include refid="dev.agwp.server.job.store.JobMapper.options"/> as options
   </sql>
