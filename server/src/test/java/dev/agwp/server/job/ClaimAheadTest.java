@@ -2,9 +2,16 @@ package dev.agwp.server.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agwp.server.AgwpDatabase;
+import dev.agwp.server.job.store.ClaimMapper;
+import dev.agwp.server.job.store.Claiming;
+import dev.agwp.server.job.store.Holder;
+import dev.agwp.server.job.store.JobRow;
+import dev.agwp.server.storage.Database;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.EveryDatabase;
 import dev.agwp.server.testing.TestDatabase;
+import dev.agwp.server.testing.TestRequests;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -43,6 +50,22 @@ final class ClaimAheadTest {
       assertThat(claim(api, "q", ONLY_AHEAD)).as(option).isEmpty();
       assertThat(claim(api, "q", ONE_AND_TEN)).as(option).containsExactly(urgent);
       assertThat(claim(api, "q", ONLY_AHEAD)).as(option).isEqualTo(after);
+    }
+  }
+
+  /** Other claims can move the head of the queue after the jobs that may wait were counted. */
+  @EveryDatabase
+  void the_claim_statement_stops_by_itself(TestDatabase database) {
+    Api api = database.serve();
+    List<String> before = enqueue(api, "q", 3);
+    api.aQueuedJob("\"max_attempts\": 1");
+    enqueue(api, "q", 3);
+    Claiming request = Claiming.of(new Holder("local", "w"), List.of("q"), null, 1, null, "call", TestRequests.memory()).withJobsAhead(9);
+
+    try (Database opened = AgwpDatabase.open(database.url())) {
+      List<JobRow> claimed = opened.inTransaction(tx -> ClaimMapper.of(tx).claim("q", List.of(request), 10, 10));
+
+      assertThat(claimed).extracting(JobRow::jobId).containsExactlyInAnyOrderElementsOf(before);
     }
   }
 

@@ -22,7 +22,8 @@ public record ProgramWorker(Agwp server, QueueProgram program) implements Conten
 
   public static Contender python(Agwp server, Path checkout) {
     // -B writes no bytecode into the sources.
-    List<String> command = List.of("env", "PYTHONPATH=" + checkout.resolve("sdk-generated/python/package"), PYTHON.toString(), "-B", "workers/worker.py");
+    Path sdk = checkout.resolve("sdk-generated/python/package");
+    List<String> command = List.of("env", "PYTHONPATH=" + sdk, PYTHON.toString(), "-B", "workers/worker.py");
     return new ProgramWorker(server, new QueueProgram(DEFAULTS.describe("Python worker"), PYTHON, "Python", command));
   }
 

@@ -123,7 +123,7 @@ public final class JobClaimer implements Claimer {
   }
 
   /**
-   * The claim statement stops at a job that must not wait, but locks all its candidates. Counting first keeps it from locking 1,000 jobs to claim one.
+   * The claim statement stops at a job that must not wait, but locks all its candidates. Counting first avoids 1,000 locks for one job.
    *
    * @param counts false while bookmarks are in use, because counting would read the dead index entries that they skip
    */
