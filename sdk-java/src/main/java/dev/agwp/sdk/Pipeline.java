@@ -82,8 +82,9 @@ final class Pipeline {
     startSlot();
   }
 
+  /** Whether a claim waits for a busy slot, and not just for a free one to start. */
   synchronized boolean hasWaiting() {
-    return !waiting.isEmpty();
+    return busySlots + waiting.size() > concurrency;
   }
 
   /** Starts no further claim. */

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
 /** A worker that is closed twice, by itself, or by somebody who cannot wait. */
@@ -75,10 +76,12 @@ final class WorkerGraceTest extends WorkerOnServer {
     enqueue(1);
     CompletableFuture<ClaimedJob> held = new CompletableFuture<>();
     CompletableFuture<Outcome> atLast = new CompletableFuture<>();
-    run(builder(60).cleanupTimeout(Duration.ofMillis(100)).handler(job -> {
+    worker = builder(60).cleanupTimeout(Duration.ofMillis(100)).handler(job -> {
       held.complete(job);
       return atLast.join();
-    }));
+    });
+    // run() fails, and an uncaught exception would fail whichever concurrent test is in Awaitility.
+    new Thread(new FutureTask<Void>(worker::run, null)).start();
     ClaimedJob job = held.join();
 
     worker.close(Duration.ZERO);

@@ -320,11 +320,11 @@ final class WorkerTest {
   }
 
   @Test
-  void no_more_jobs_are_held_than_run_at_once() {
+  void without_batching_no_more_jobs_are_held_than_there_are_slots() {
     AtomicInteger running = new AtomicInteger();
     AtomicInteger most = new AtomicInteger();
     List<String> jobIds = java.util.stream.IntStream.range(0, 20).mapToObj(i -> enqueue()).toList();
-    run(builder(60).concurrency(3).handler(job -> {
+    run(builder(60).prefetch(0).maxPendingReports(0).concurrency(3).handler(job -> {
       most.accumulateAndGet(running.incrementAndGet(), Math::max);
       assertThat(producer.getQueue(queue).getDepth().getClaimed()).isLessThanOrEqualTo(3);
       running.decrementAndGet();

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -131,6 +132,19 @@ final class WorkerLifecycleTest {
           .run(context -> context.getBean(AgwpClient.class).enqueue(JobType.of("unhandled", Task.class), new Task(false)));
 
       assertThat(proxy.seen().stream().anyMatch(request -> request.body().contains("\"request_id\""))).isEqualTo(hasRequestId);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"agwp.worker.concurrency=1, true", "agwp.worker.adaptive-batching=false, false"})
+  void worker_claims_ahead_unless_adaptive_batching_is_off(String property, boolean claimsAhead) {
+    try (FaultProxy proxy = new FaultProxy(SERVER.uri())) {
+      List<Job> jobs = Stream.generate(() -> SERVER.client().enqueue(TASK, new Task(false))).limit(40).toList();
+
+      runner.withPropertyValues("agwp.server=" + proxy.uri(), property)
+          .run(context -> jobs.forEach(job -> SERVER.client().awaitResult(TASK, job.getJobId(), PATIENCE)));
+
+      assertThat(proxy.seen().stream().anyMatch(request -> request.body().contains("max_jobs_ahead"))).isEqualTo(claimsAhead);
     }
   }
 
