@@ -18,6 +18,11 @@ function tell(event: Line): void {
 }
 
 function handle(job: ClaimedJob, start: Line): Promise<Outcome> {
+  const claimed = { event: 'claimed', job_id: job.id, attempts: job.attempts, fencing_token: job.fencingToken };
+  if (start['quick'] === true && job.payload['hold'] !== true) {
+    tell(claimed);
+    return Promise.resolve(Outcome.passed());
+  }
   const signal = start['blocking'] === true && start['stubborn'] !== true ? undefined : job.signal;
   return new Promise<Outcome>((resolve, reject) => {
     let stepping = Promise.resolve();
@@ -51,7 +56,7 @@ function handle(job: ClaimedJob, start: Line): Promise<Outcome> {
     };
     running.set(job.id, { job, obey });
     signal?.addEventListener('abort', stop);
-    tell({ event: 'claimed', job_id: job.id, attempts: job.attempts, fencing_token: job.fencingToken });
+    tell(claimed);
   }).finally(() => running.get(job.id)?.job === job && running.delete(job.id));
 }
 

@@ -1,5 +1,6 @@
 // A file of its own, because its handlers block the event loop.
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { test } from 'node:test';
 import { Outcome, Worker } from '@agwp/sdk';
 import type { ClaimedJob } from '@agwp/sdk';
@@ -30,16 +31,46 @@ test('options_out_of_range_are_rejected', () => {
   }
 });
 
-test('reports_are_batched_and_claim_nothing', async (t) => {
+test('the_default_claims_ahead_and_sends_each_report_once_in_batches', async (t) => {
   const queue = aQueue();
-  await enqueue(queue, 50);
+  await enqueue(queue, 200);
   const proxy = await FaultProxy.start(t);
 
-  const { heard } = aWorker(t, aClient(proxy.url), { queues: [queue], prefetch: 20, maxPendingReports: 40, handler: () => Outcome.passed() });
+  const { heard } = aWorker(t, aClient(proxy.url), { queues: [queue], handler: () => Outcome.passed() });
 
-  await eventually('all jobs are reported', () => heard.reported.length === 50);
-  assert.ok(proxy.count('/complete') < 50);
-  assert.ok(!proxy.seen.some((seen) => seen.body.includes('claim_next')));
+  await eventually('all jobs are reported', () => heard.reported.length === 200);
+  const bodies = proxy.seen.map((seen) => seen.body).join();
+  assert.match(bodies, /"max_jobs_ahead"/);
+  assert.match(bodies, /"omit_jobs":true/);
+  assert.equal(bodies.match(/"outcome"/g)?.length, 200);
+});
+
+test('jobs_that_wait_behind_a_slow_handler_are_released', async (t) => {
+  const queue = aQueue();
+  await enqueue(queue, 100);
+  let runs = 0;
+  const handler = async (job: ClaimedJob) => {
+    if (++runs === 30) {
+      await once(job.signal, 'abort');
+    }
+    return Outcome.passed();
+  };
+
+  const { heard } = aWorker(t, aClient(), { queues: [queue], graceSeconds: 0, handler });
+
+  await eventually('a job is released', () => heard.released.length > 0);
+  await eventually('only the running job is held', async () => (await aClient().getQueue(queue)).depth.claimed === 1);
+});
+
+test('the_report_of_a_last_attempt_keeps_its_slot', async (t) => {
+  const queue = aQueue();
+  await aClient().enqueueJob({ queue, maxAttempts: 1 });
+  const proxy = await FaultProxy.start(t);
+
+  const { heard } = aWorker(t, aClient(proxy.url), { queues: [queue], maxPendingReports: 10, handler: () => Outcome.passed() });
+
+  await eventually('the job is reported', () => heard.reported.length === 1);
+  assert.ok(proxy.seen.some((seen) => seen.body.includes('claim_next')));
 });
 
 test('each_result_is_stored_although_the_handler_reuses_its_object', async (t) => {

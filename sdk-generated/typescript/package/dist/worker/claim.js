@@ -59,6 +59,9 @@ export class Claim {
     get fencingToken() {
         return this.job.attempts;
     }
+    get isLastAttempt() {
+        return (this.job.attemptsUsed ?? this.job.attempts) >= this.job.maxAttempts;
+    }
     /** Aborted when the handler is to stop. */
     get signal() {
         return this.#stop.signal;

@@ -17,7 +17,7 @@ export class Heartbeats {
     #waiting = new Set();
     #aheadMs;
     #callsForMany;
-    constructor(client, leaseSeconds, threadBatches,
+    constructor(client, leaseSeconds,
     /** Is told of each that did not get through and will be sent again. */
     failed) {
         this.client = client;
@@ -26,7 +26,7 @@ export class Heartbeats {
         // Half of the time between two heartbeats: once taken along, a claim stays in step with the others.
         this.#aheadMs = (leaseSeconds * 1000) / 6;
         this.#callsForMany = new CallsForMany(leaseSeconds);
-        this.standIn = new StandIn(client.connection, leaseSeconds * 1000, threadBatches);
+        this.standIn = new StandIn(client.connection, leaseSeconds * 1000);
     }
     /** Sends the heartbeat of a claim after the time given, or earlier with another's. */
     sendIn(ms, claim) {

@@ -8,7 +8,7 @@ import { AgwpClient, LenientClient } from '../client.js';
 import { askedMs, LostClaim } from '../errors.js';
 const MISSED_TICKS_MAX = 2;
 const PER_CALL_MAX = 100;
-const { port, server, caFile, leaseMs, tickMs, batches } = workerData;
+const { port, server, caFile, leaseMs, tickMs } = workerData;
 const claims = new Map();
 let token;
 let client;
@@ -24,7 +24,7 @@ setInterval(() => {
     // A loop that is blocked again and again gets no heartbeat through either. One that runs would have sent it at a third of the lease.
     if (nowMs() - blockedMs < leaseMs / 3 && claims.size > 0) {
         const due = [...claims.values()].filter((claim) => claim.leaseEndsMs - nowMs() < leaseMs / 2 && nowMs() >= claim.againMs);
-        while (batches && due.length > 1) {
+        while (due.length > 1) {
             void beatTogether(due.splice(0, PER_CALL_MAX));
         }
         due.forEach((claim) => void beat(claim));

@@ -14,7 +14,6 @@ const AGAIN_MS_MAX = 3_600_000;
 export class StandIn {
     connection;
     leaseMs;
-    batches;
     #held = new Map();
     #claims = new Map();
     #ended = [];
@@ -24,10 +23,9 @@ export class StandIn {
     #awaitsFirstClaim = true;
     #again;
     #running;
-    constructor(connection, leaseMs, batches) {
+    constructor(connection, leaseMs) {
         this.connection = connection;
         this.leaseMs = leaseMs;
-        this.batches = batches;
     }
     /** Runs a function that creates claims, and sends them all to the thread before any handler can block the event loop. */
     inOneMessage(create) {
@@ -95,7 +93,7 @@ export class StandIn {
         const tickMs = Math.min(TICK_MS_MAX, this.leaseMs / TICKS_PER_LEASE);
         try {
             const { port1, port2 } = new MessageChannel();
-            const workerData = { port: port2, server, caFile, leaseMs: this.leaseMs, tickMs, batches: this.batches };
+            const workerData = { port: port2, server, caFile, leaseMs: this.leaseMs, tickMs };
             // Without the options of this process, some of which, as --input-type, no thread takes.
             const thread = startThread({ workerData, transferList: [port2], execArgv: [] });
             thread.on('error', (failed) => this.#running?.thread === thread && this.#without(failed)).unref();

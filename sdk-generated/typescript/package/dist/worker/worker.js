@@ -13,7 +13,7 @@ import { logError, unreachableWarning, warn } from '../warnings.js';
 import { outcomeOf } from './attempt.js';
 import { Claim } from './claim.js';
 import { Heartbeats } from './heartbeats.js';
-import { inCharacters, isRetry, snapshot, TEXT_CHARS_MAX } from './outcome.js';
+import { inCharacters, isRetry, TEXT_CHARS_MAX } from './outcome.js';
 import { Pipeline } from './pipeline.js';
 import { Reports } from './reports.js';
 import { Router } from './router.js';
@@ -33,7 +33,7 @@ const PENDING_REPORTS_MAX = 1_000;
 const GRACE_SECONDS_DEFAULT = 10;
 const GRACE_SECONDS_MAX = 86_400;
 const QUEUES_MAX = 32;
-const JOBS_PER_CLAIM_MAX = 1_000;
+const ONE_JOB = { free: 1, ahead: 0 };
 const UNAVAILABLE_PAUSE_MS_MAX = 5_000;
 /** A shutdown logs that it is waiting if a cancelled handler takes longer than this to return. */
 const QUIET_WAIT_MS = 500;
@@ -172,7 +172,6 @@ export class Worker {
     #handler;
     #leaseSeconds;
     #waitSeconds;
-    #concurrency;
     #graceSeconds;
     #requireFencing;
     #listener;
@@ -182,12 +181,10 @@ export class Worker {
     #warnUnreachable = unreachableWarning();
     #heartbeats;
     #reports;
-    /** Undefined without `prefetch` and `maxPendingReports`: each report then claims the next job. */
     #pipeline;
     #closing = new AbortController();
     #wasAnswered = false;
     #ended = new AbortController();
-    #works = new Map();
     #claiming;
     #closed;
     #draining = false;
@@ -219,7 +216,7 @@ export class Worker {
         this.#handler = given.handler;
         this.#leaseSeconds = integer('leaseSeconds', given.leaseSeconds ?? LEASE_SECONDS_DEFAULT, 1, LEASE_SECONDS_MAX);
         this.#waitSeconds = integer('waitSeconds', given.waitSeconds ?? WAIT_SECONDS_DEFAULT, 0, WAIT_SECONDS_MAX);
-        this.#concurrency = integer('concurrency', given.concurrency ?? 1, 1, CONCURRENCY_MAX);
+        const concurrency = integer('concurrency', given.concurrency ?? 1, 1, CONCURRENCY_MAX);
         this.#graceSeconds = given.graceSeconds ?? GRACE_SECONDS_DEFAULT;
         if (!(this.#graceSeconds >= 0 && this.#graceSeconds <= GRACE_SECONDS_MAX)) {
             throw new RangeError(`graceSeconds must be 0..${GRACE_SECONDS_MAX}, got ${this.#graceSeconds}`);
@@ -228,12 +225,17 @@ export class Worker {
         this.#listener = given.listener ?? {};
         this.#logStackTraces = given.logStackTraces ?? true;
         this.#watchdog = new Watchdog(integer('maxAbandonedHandlers', given.maxAbandonedHandlers ?? 0, 0, CONCURRENCY_MAX));
-        const prefetch = integer('prefetch', given.prefetch ?? 0, 0, PREFETCH_MAX);
-        const maxPendingReports = integer('maxPendingReports', given.maxPendingReports ?? 0, 0, PENDING_REPORTS_MAX);
-        if (prefetch > 0 || maxPendingReports > 0) {
-            this.#pipeline = new Pipeline({ concurrency: this.#concurrency, prefetch, maxPendingReports }, { work: (claim, onReport) => this.#work(claim, onReport), release: (claim) => this.#release(claim), onRoom: () => this.#wake() });
-        }
-        this.#heartbeats = new Heartbeats(this.#client, this.#leaseSeconds, this.#pipeline !== undefined, (claim, problem) => {
+        this.#pipeline = new Pipeline({
+            concurrency,
+            prefetch: optionalSize('prefetch', given.prefetch, PREFETCH_MAX),
+            maxPendingReports: optionalSize('maxPendingReports', given.maxPendingReports, PENDING_REPORTS_MAX),
+        }, {
+            execute: (claim) => this.#execute(claim),
+            report: (claim, outcome, claimNext) => this.#report(claim, outcome, claimNext),
+            release: (claim) => this.#release(claim),
+            onDemand: () => this.#wake(),
+        });
+        this.#heartbeats = new Heartbeats(this.#client, this.#leaseSeconds, (claim, problem) => {
             this.#warnUnreachable(problem);
             this.#hear(() => this.#listener.heartbeatFailed?.(claim.job, problem));
         });
@@ -294,21 +296,19 @@ export class Worker {
     }
     async #close() {
         this.#closing.abort();
-        this.#pipeline?.close();
+        this.#pipeline.close();
         this.#wake();
-        // A job whose handler or listener has called this may not be among the works yet.
-        await Promise.resolve();
-        const done = Promise.allSettled([this.#claiming, ...this.#works.values()]);
+        const done = Promise.allSettled([this.#claiming]).then(() => this.#pipeline.idle());
         if (!(await settlesWithin(this.#graceSeconds * 1000, done))) {
             this.#draining = true;
-            for (const claim of this.#works.keys()) {
+            for (const claim of this.#pipeline.held) {
                 claim.cancel('the worker closes');
             }
             await this.#waitForHandlers();
             await settlesWithin(RELEASE_WITHIN_MS, done);
         }
         this.#ended.abort();
-        for (const claim of this.#works.keys()) {
+        for (const claim of this.#pipeline.held) {
             claim.lose('the worker closed');
             claim.end();
         }
@@ -325,56 +325,36 @@ export class Worker {
     }
     async #claimWhileOpen() {
         while (!this.#closing.signal.aborted) {
-            const free = this.#pipeline?.room ?? this.#concurrency - this.#works.size;
-            if (free === 0) {
+            const demand = this.#pipeline.demand;
+            if (demand === undefined) {
                 await new Promise((resolve) => {
                     this.#wake = () => {
                         this.#wake = () => { };
                         resolve();
                     };
                 });
-                if (this.#pipeline !== undefined) {
-                    // One request claims for all the slots that become free in this turn of the event loop.
-                    await nextTurn();
-                }
+                // One request claims for all the slots that become free in this turn of the event loop.
+                await nextTurn();
                 continue;
             }
             const sentMs = performance.now();
-            const claims = await this.#claims(this.#request(randomUUID(), this.#waitSeconds, Math.min(free, JOBS_PER_CLAIM_MAX)), sentMs);
-            if (this.#closing.signal.aborted) {
-                await Promise.all(claims.map((claim) => this.#release(claim)));
-                return;
-            }
-            claims.forEach((claim) => this.#start(claim));
-            this.#pipeline?.startWaiting();
-            if (claims.length === 0) {
+            const claims = await this.#claims(this.#request(randomUUID(), this.#waitSeconds, demand), sentMs);
+            this.#pipeline.add(claims, demand);
+            if (claims.length === 0 && demand.free > 0) {
                 await pause(Math.max(0, sentMs + EMPTY_CLAIMS_APART_MS_MIN - performance.now()), this.#closing.signal);
             }
         }
     }
-    #start(claim) {
-        if (this.#pipeline !== undefined) {
-            const work = this.#pipeline.add(claim).then(() => void this.#works.delete(claim));
-            this.#works.set(claim, work);
-            return;
-        }
-        const work = this.#work(claim).then(async (next) => {
-            // No await between this look and the start: close() waits for the works that there are when it is called.
-            if (next !== undefined && !this.#closing.signal.aborted) {
-                this.#works.delete(claim);
-                this.#start(next);
-                return;
-            }
-            if (next !== undefined) {
-                await this.#release(next);
-            }
-            this.#works.delete(claim);
-            this.#wake();
-        });
-        this.#works.set(claim, work);
-    }
-    #request(requestId, waitSeconds, maxJobs) {
-        return { queues: this.#queues, worker: this.#label, leaseSeconds: this.#leaseSeconds, waitSeconds, maxJobs, requestId };
+    #request(requestId, waitSeconds, { free, ahead }) {
+        return {
+            queues: this.#queues,
+            worker: this.#label,
+            leaseSeconds: this.#leaseSeconds,
+            waitSeconds: free > 0 ? waitSeconds : 0,
+            maxJobs: free || undefined,
+            maxJobsAhead: ahead || undefined,
+            requestId,
+        };
     }
     /**
      * Repeats one claim request until it is answered: an answer that was lost must not strand the jobs in it.
@@ -405,7 +385,7 @@ export class Worker {
             const late = this.#isLate(sentMs, request.waitSeconds ?? 0);
             const claims = this.#heartbeats.standIn.inOneMessage(() => answer.jobs.map((job) => this.#held(job, late)));
             if (this.#requireFencing && answer.fencingEnforced !== true) {
-                await Promise.all(claims.map((claim) => this.#release(claim)));
+                this.#pipeline.release(claims);
                 throw new UnfencedServer();
             }
             return claims;
@@ -416,8 +396,8 @@ export class Worker {
     // The claim that was broken off may have been given jobs. Asked again under its id the server names them.
     async #takeBack(request) {
         try {
-            const { jobs } = await this.#client.claimJob({ ...request, waitSeconds: 0 }, { signal: this.#ended.signal });
-            await Promise.all(jobs.map((job) => this.#release(this.#held(job, false))));
+            const { jobs } = await this.#client.claimJob(this.#request(request.requestId, 0, ONE_JOB), { signal: this.#ended.signal });
+            this.#pipeline.release(jobs.map((job) => this.#held(job, false)));
         }
         catch (unreachable) {
             // Their leases will run out: all that can be done without the server.
@@ -433,10 +413,11 @@ export class Worker {
     #held(job, late) {
         return new Claim(this.#heartbeats, job, this.#label, late);
     }
-    /** Answers the claim that the report of this one was given; undefined for none. */
-    async #work(claim, onReport) {
+    async #execute(claim) {
         this.#hear(() => this.#listener.claimed?.(claim.job));
+        const startedMs = performance.now();
         const outcome = await this.#watchdog.watch(claim, () => this.#outcome(claim));
+        this.#pipeline.window.record(performance.now() - startedMs);
         if (outcome === undefined) {
             // The handler is still running, so the job's concurrency key is not freed.
             this.#hear(() => this.#listener.lost?.(claim.job, claim.whyLost));
@@ -457,14 +438,11 @@ export class Worker {
             await this.#release(claim, outcome.postponeSeconds);
             return undefined;
         }
-        // The next handler may reuse the result object before this report is sent.
-        const reported = onReport === undefined ? outcome : snapshot(outcome);
         await claim.log?.close();
-        onReport?.();
-        return this.#report(claim, reported);
+        return outcome;
     }
-    async #report(claim, outcome) {
-        const requestId = this.#pipeline !== undefined || this.#closing.signal.aborted ? undefined : randomUUID();
+    async #report(claim, outcome, claimsNext) {
+        const requestId = claimsNext ? randomUUID() : undefined;
         const claimNext = requestId === undefined ? undefined : { queues: this.#queues, leaseSeconds: this.#leaseSeconds, requestId };
         const sentMs = performance.now();
         const report = await this.#reports.report(claim, outcome, claimNext).catch(() => ({ result: 'unknown' }));
@@ -483,7 +461,7 @@ export class Worker {
     async #given(requestId, answer, sentMs) {
         if (answer === undefined) {
             // Refused claims are what the next one of run() will hear too.
-            const [given] = await this.#claims(this.#request(requestId, 0, 1), sentMs).catch(() => []);
+            const [given] = await this.#claims(this.#request(requestId, 0, ONE_JOB), sentMs).catch(() => []);
             return given;
         }
         // Every server that returns a next job checks fencing tokens, so requireFencing needs no check here.
@@ -549,6 +527,9 @@ export class Worker {
             warnOf(thrown);
         }
     }
+}
+function optionalSize(name, value, max) {
+    return value === undefined || value === null ? undefined : integer(name, value, 0, max);
 }
 function withoutRouter({ router, ...options }) {
     if (router === undefined) {

@@ -67,6 +67,10 @@ export class Claim {
     return this.job.attempts;
   }
 
+  get isLastAttempt(): boolean {
+    return (this.job.attemptsUsed ?? this.job.attempts) >= this.job.maxAttempts;
+  }
+
   /** Aborted when the handler is to stop. */
   get signal(): AbortSignal {
     return this.#stop.signal;

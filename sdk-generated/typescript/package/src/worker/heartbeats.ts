@@ -21,14 +21,13 @@ export class Heartbeats {
   constructor(
     readonly client: LenientClient,
     readonly leaseSeconds: number,
-    threadBatches: boolean,
     /** Is told of each that did not get through and will be sent again. */
     readonly failed: (claim: Claim, problem: AgwpError) => void,
   ) {
     // Half of the time between two heartbeats: once taken along, a claim stays in step with the others.
     this.#aheadMs = (leaseSeconds * 1000) / 6;
     this.#callsForMany = new CallsForMany(leaseSeconds);
-    this.standIn = new StandIn(client.connection, leaseSeconds * 1000, threadBatches);
+    this.standIn = new StandIn(client.connection, leaseSeconds * 1000);
   }
 
   /** Sends the heartbeat of a claim after the time given, or earlier with another's. */

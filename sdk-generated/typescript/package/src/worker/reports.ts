@@ -11,13 +11,19 @@ import { pause } from '../pause.js';
 import type { Claim } from './claim.js';
 import { clipped, Outcome } from './outcome.js';
 import type { Completion, Failure } from './outcome.js';
+import { Semaphore } from './semaphore.js';
 import { CallsForMany, SharedCalls } from './shared.js';
+import type { ReportTraits } from './shared.js';
 
 const TRY_FOR_MS_MIN = 60_000;
 const PAUSE_MS_MAX = 2_000;
 const FREE_KEY_SECONDS = 5;
-/** A report with more evidence than this, in characters, makes no others wait for it; 100 with less fit in a call. */
-const SHARED_CHARS_MAX = 16 * 1024;
+/** A report with more evidence than this makes no others wait for it. */
+const SHARED_BYTES_MAX = 16 * 1024;
+/** About the size of a batch entry without its variable parts. */
+const ENTRY_BYTES = 200;
+/** Bounds the requests for single jobs that follow a failed batch, each of which needs a connection. */
+const CONCURRENT_FALLBACKS = 100;
 
 /**
  * What came of a report. There is an `answer` only where one was heard that is no refusal; else what became of the report was found out by
@@ -37,6 +43,7 @@ export interface Report {
 export class Reports {
   readonly #completions: SharedCalls<JobCompletion>;
   readonly #failures: SharedCalls<JobFailure>;
+  readonly #fallbacks = new Semaphore(CONCURRENT_FALLBACKS);
 
   /** @param signal ends the tries when the worker has no more time */
   constructor(
@@ -46,13 +53,15 @@ export class Reports {
   ) {
     this.#completions = new SharedCalls(
       ({ jobId, completion }) => client.completeJob(jobId, completion, { signal }),
-      (completions) => client.completeJobs({ completions }, { signal }),
+      (completions) => client.completeJobs({ completions, omitJobs: true }, { signal }),
       new CallsForMany(leaseSeconds),
+      this.#fallbacks,
     );
     this.#failures = new SharedCalls(
       ({ jobId, failure }) => client.failJob(jobId, failure, { signal }),
       (failures) => client.failJobs({ failures }, { signal }),
       new CallsForMany(leaseSeconds),
+      this.#fallbacks,
     );
   }
 
@@ -101,24 +110,27 @@ export class Reports {
     const jobId = claim.job.jobId;
     const call = { jobId, completion: request };
     const attestation = completion.attestation;
+    const evidence = evidenceBytes(completion);
+    const traits = traitsOf(claim, completion, evidence + bytesOf(completion.summary) + bytesOf(completion.logUrl));
     const digest = () => (attestation === undefined ? undefined : `sha256:${sha256(Buffer.from(attestation.body, 'base64'))}`);
     return this.#untilKnown(
       claim,
-      () => (isLarge(completion) ? this.client.completeJob(jobId, request, { signal: this.signal }) : this.#completions.send(call)),
+      () => (evidence > SHARED_BYTES_MAX ? this.client.completeJob(jobId, request, { signal: this.signal }) : this.#completions.send(call, traits)),
       (now) => now.state === 'succeeded' && isOfHolder(claim, now) && now.outcome === completion.outcome && now.attestationDigest === digest(),
     );
   }
 
   #fail(claim: Claim, failure: Failure): Promise<Report> {
     const request = { ...failure, worker: claim.label, fencingToken: claim.fencingToken };
+    const traits = traitsOf(claim, failure, bytesOf(failure.reason) + bytesOf(failure.message));
     return this.#untilKnown(
       claim,
-      () => this.#failures.send({ jobId: claim.job.jobId, failure: request }),
+      () => this.#failures.send({ jobId: claim.job.jobId, failure: request }, traits),
       (now) => now.state !== 'claimed' && now.attempts === claim.job.attempts && now.lastError?.reason === failure.reason,
     );
   }
 
-  async #untilKnown(claim: Claim, report: () => Promise<Job>, wasTaken: (now: Job) => boolean): Promise<Report> {
+  async #untilKnown(claim: Claim, report: () => Promise<Job | undefined>, wasTaken: (now: Job) => boolean): Promise<Report> {
     const giveUpMs = performance.now() + Math.max(TRY_FOR_MS_MIN, this.leaseSeconds * 1000);
     while (true) {
       try {
@@ -146,7 +158,7 @@ export class Reports {
   async #lookUp(claim: Claim, wasTaken: (now: Job) => boolean): Promise<boolean | undefined> {
     let now: Job;
     try {
-      now = await this.client.getJob(claim.job.jobId, { signal: this.signal });
+      now = await this.#fallbacks.run(() => this.client.getJob(claim.job.jobId, { signal: this.signal }));
     } catch (unreadable) {
       if (unreadable instanceof AgwpError) {
         return undefined;
@@ -157,8 +169,17 @@ export class Reports {
   }
 }
 
-function isLarge({ attestation, result }: Completion): boolean {
-  return (attestation?.body.length ?? 0) + (result === undefined ? 0 : writeJson(result).length) > SHARED_CHARS_MAX;
+function traitsOf(claim: Claim, { claimNext }: Completion | Failure, contentBytes: number): ReportTraits {
+  const bytes = ENTRY_BYTES + claim.label.length + contentBytes + bytesOf(claimNext?.queues.join());
+  return { bytes, claimsNext: claimNext !== undefined, isUrgent: claim.isLastAttempt };
+}
+
+function evidenceBytes({ attestation, result }: Completion): number {
+  return (attestation?.body.length ?? 0) + (result === undefined ? 0 : bytesOf(writeJson(result)));
+}
+
+function bytesOf(text: unknown): number {
+  return typeof text === 'string' ? Buffer.byteLength(text) : 0;
 }
 
 function isOfHolder(claim: Claim, now: Job): boolean {

@@ -1,11 +1,15 @@
 import { isOfNoOperation, mayPass } from '../errors.js';
 import type { Job } from '../models/Job.js';
-import type { JobResults } from '../results.js';
+import type { JobResult, JobResults } from '../results.js';
+import type { Semaphore } from './semaphore.js';
 
-const PER_CALL_MAX = 100;
+const PER_CALL_MAX = 1_000;
+const CLAIMS_PER_CALL_MAX = 100;
+/** Leaves a margin below the 1 MiB body limit that proxies commonly have, because sizes are estimates. */
+const BYTES_PER_CALL_MAX = 768 * 1024;
 /** Doubled for each further call under way: a server that is slow since it has much to do gets fewer and fuller ones. */
 const WAIT_MS_MAX = 10;
-const DOUBLED_MAX = 6;
+const DOUBLED_MAX = 3;
 const LEASES_WITHOUT = 2;
 
 /** Whether a call for many is worth a try. A 1.0.0 server has none; after two leases it may have been upgraded. */
@@ -25,10 +29,19 @@ export class CallsForMany {
   }
 }
 
+/** What batching needs to know about a report. */
+export interface ReportTraits {
+  /** The approximate size of the report as JSON. */
+  readonly bytes: number;
+  readonly claimsNext: boolean;
+  /** Whether the report starts a request immediately. */
+  readonly isUrgent: boolean;
+}
+
 interface Waiting<R> {
   readonly report: R;
-  /** With the job, or with nothing for a report that is to be sent alone. */
-  readonly resolve: (job?: Job) => void;
+  readonly traits: ReportTraits;
+  readonly resolve: (job: Job | undefined | Promise<Job>) => void;
   readonly reject: (error: unknown) => void;
 }
 
@@ -39,24 +52,24 @@ interface Waiting<R> {
 export class SharedCalls<R> {
   #waiting: Waiting<R>[] = [];
   #sending = 0;
+  #isScheduled = false;
 
   constructor(
     private readonly one: (report: R) => Promise<Job>,
     private readonly many: (reports: R[]) => Promise<JobResults>,
     private readonly callsForMany: CallsForMany,
+    private readonly fallbacks: Semaphore,
   ) {}
 
-  /** Answers and rejects as the call for one does. */
-  async send(report: R): Promise<Job> {
-    const job = this.callsForMany.areTried ? await this.#shared(report) : undefined;
-    return job ?? this.one(report);
-  }
-
-  #shared(report: R): Promise<Job | undefined> {
+  /** Settles as the call for one does, except that the job may be undefined unless the report claims the next job. */
+  send(report: R, traits: ReportTraits): Promise<Job | undefined> {
+    if (!this.callsForMany.areTried) {
+      return this.#sendAlone(report);
+    }
     return new Promise((resolve, reject) => {
-      const mine = { report, resolve, reject };
+      const mine = { report, traits, resolve, reject };
       this.#waiting.push(mine);
-      if (this.#sending === 0) {
+      if (this.#sending === 0 || traits.isUrgent) {
         this.#begin();
       } else if (this.#waiting.length === 1) {
         setTimeout(() => this.#waiting[0] === mine && this.#begin(), WAIT_MS_MAX << Math.min(this.#sending - 1, DOUBLED_MAX));
@@ -64,11 +77,31 @@ export class SharedCalls<R> {
     });
   }
 
+  #sendAlone(report: R): Promise<Job> {
+    return this.fallbacks.run(() => this.one(report));
+  }
+
+  #takeBatch(): Waiting<R>[] {
+    const sizeMax = Math.min(this.#waiting.length, PER_CALL_MAX);
+    let size = 0;
+    for (let bytes = 0, claims = 0; size < sizeMax && bytes < BYTES_PER_CALL_MAX && claims < CLAIMS_PER_CALL_MAX; size++) {
+      const { traits } = this.#waiting[size];
+      bytes += traits.bytes;
+      claims += traits.claimsNext ? 1 : 0;
+    }
+    return this.#waiting.splice(0, size);
+  }
+
   #begin(): void {
+    if (this.#isScheduled) {
+      return;
+    }
+    this.#isScheduled = true;
     this.#sending++;
     // What else ends in this turn of the event loop goes along.
     setImmediate(async () => {
-      const reports = this.#waiting.splice(0, PER_CALL_MAX);
+      this.#isScheduled = false;
+      const reports = this.#takeBatch();
       this.#goOn();
       await this.#sendTogether(reports);
       this.#sending--;
@@ -94,19 +127,21 @@ export class SharedCalls<R> {
     try {
       const { results } = await this.many(waiting.map((each) => each.report));
       waiting.forEach((each, i) => {
-        const { job, error } = results[i] ?? {};
+        const result: JobResult | undefined = results[i];
         // A database that could not be reached is no verdict on the report.
-        if (error === undefined || error.code === 'unavailable') {
-          each.resolve(job);
+        if (result === undefined || result.error?.code === 'unavailable') {
+          each.resolve(this.#sendAlone(each.report));
+        } else if (result.error === undefined) {
+          each.resolve(result.job);
         } else {
-          each.reject(error);
+          each.reject(result.error);
         }
       });
     } catch (failed) {
       const passes = mayPass(failed);
       // Else it was refused for the fault of one of them, or by a server without batch operations.
       this.callsForMany.refused(failed);
-      waiting.forEach((each) => (passes ? each.reject(failed) : each.resolve()));
+      waiting.forEach((each) => (passes ? each.reject(failed) : each.resolve(this.#sendAlone(each.report))));
     }
   }
 }

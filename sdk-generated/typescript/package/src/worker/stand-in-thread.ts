@@ -16,7 +16,7 @@ interface Kept {
   againMs: number;
 }
 
-const { port, server, caFile, leaseMs, tickMs, batches } = workerData as Start;
+const { port, server, caFile, leaseMs, tickMs } = workerData as Start;
 const claims = new Map<number, Kept>();
 let token: string | undefined;
 let client: LenientClient | undefined;
@@ -33,7 +33,7 @@ setInterval(() => {
   // A loop that is blocked again and again gets no heartbeat through either. One that runs would have sent it at a third of the lease.
   if (nowMs() - blockedMs < leaseMs / 3 && claims.size > 0) {
     const due = [...claims.values()].filter((claim) => claim.leaseEndsMs - nowMs() < leaseMs / 2 && nowMs() >= claim.againMs);
-    while (batches && due.length > 1) {
+    while (due.length > 1) {
       void beatTogether(due.splice(0, PER_CALL_MAX));
     }
     due.forEach((claim) => void beat(claim));

@@ -18,8 +18,6 @@ export interface Start {
   readonly caFile: string | undefined;
   readonly leaseMs: number;
   readonly tickMs: number;
-  /** Whether heartbeats share requests. A pipeline holds too many claims for one connection each. */
-  readonly batches: boolean;
 }
 
 /** A claim as the thread knows it. All times are of the event loop's clock. */
@@ -59,7 +57,6 @@ export class StandIn {
   constructor(
     private readonly connection: Connection,
     private readonly leaseMs: number,
-    private readonly batches: boolean,
   ) {}
 
   /** Runs a function that creates claims, and sends them all to the thread before any handler can block the event loop. */
@@ -131,7 +128,7 @@ export class StandIn {
     const tickMs = Math.min(TICK_MS_MAX, this.leaseMs / TICKS_PER_LEASE);
     try {
       const { port1, port2 } = new MessageChannel();
-      const workerData: Start = { port: port2, server, caFile, leaseMs: this.leaseMs, tickMs, batches: this.batches };
+      const workerData: Start = { port: port2, server, caFile, leaseMs: this.leaseMs, tickMs };
       // Without the options of this process, some of which, as --input-type, no thread takes.
       const thread = startThread({ workerData, transferList: [port2], execArgv: [] });
       thread.on('error', (failed) => this.#running?.thread === thread && this.#without(failed)).unref();

@@ -17,9 +17,10 @@ import { logError, unreachableWarning, warn } from '../warnings.js';
 import { outcomeOf } from './attempt.js';
 import { Claim } from './claim.js';
 import { Heartbeats } from './heartbeats.js';
-import { inCharacters, isRetry, snapshot, TEXT_CHARS_MAX } from './outcome.js';
+import { inCharacters, isRetry, TEXT_CHARS_MAX } from './outcome.js';
 import type { Outcome } from './outcome.js';
 import { Pipeline } from './pipeline.js';
+import type { Demand } from './pipeline.js';
 import { Reports } from './reports.js';
 import type { Report } from './reports.js';
 import { Router } from './router.js';
@@ -41,7 +42,7 @@ const PENDING_REPORTS_MAX = 1_000;
 const GRACE_SECONDS_DEFAULT = 10;
 const GRACE_SECONDS_MAX = 86_400;
 const QUEUES_MAX = 32;
-const JOBS_PER_CLAIM_MAX = 1_000;
+const ONE_JOB: Demand = { free: 1, ahead: 0 };
 const UNAVAILABLE_PAUSE_MS_MAX = 5_000;
 /** A shutdown logs that it is waiting if a cancelled handler takes longer than this to return. */
 const QUIET_WAIT_MS = 500;
@@ -97,13 +98,14 @@ export interface WorkerOptions {
   /** How many jobs run at once. 1..1000. Defaults to 1. */
   concurrency?: number;
   /**
-   * How many claimed jobs may wait for a free slot. Their leases are renewed, and `close()` releases them. A job's timeout runs while the
-   * job waits, so do not prefetch for slow handlers. 0..1000. Defaults to 0.
+   * How many claimed jobs may wait for a free slot. Their leases are renewed, and `close()` releases them. 0..1000. By default the worker
+   * claims about 0.1 s of work ahead, or nothing if its handlers are slow, and releases a job that has waited for a second.
    */
   prefetch?: number;
   /**
    * How many outcomes may await the server's acknowledgement without occupying a slot. Their leases are renewed, and `close()` waits for
-   * the acknowledgements. 0..1000. Defaults to 0.
+   * the acknowledgements. The outcome of a last attempt keeps its slot. 0..1000. By default, outcomes free their slots only while the
+   * handlers are fast.
    */
   maxPendingReports?: number;
   /** Seconds `close()` lets handlers run before it aborts them. 0..86400. Defaults to 10. */
@@ -307,7 +309,6 @@ export class Worker {
   readonly #handler: JobHandler;
   readonly #leaseSeconds: number;
   readonly #waitSeconds: number;
-  readonly #concurrency: number;
   readonly #graceSeconds: number;
   readonly #requireFencing: boolean;
   readonly #listener: WorkerListener;
@@ -317,12 +318,10 @@ export class Worker {
   readonly #warnUnreachable = unreachableWarning();
   readonly #heartbeats: Heartbeats;
   readonly #reports: Reports;
-  /** Undefined without `prefetch` and `maxPendingReports`: each report then claims the next job. */
-  readonly #pipeline: Pipeline | undefined;
+  readonly #pipeline: Pipeline;
   readonly #closing = new AbortController();
   #wasAnswered = false;
   readonly #ended = new AbortController();
-  readonly #works = new Map<Claim, Promise<void>>();
   #claiming: Promise<void> | undefined;
   #closed: Promise<void> | undefined;
   #draining = false;
@@ -362,7 +361,7 @@ export class Worker {
     this.#handler = given.handler;
     this.#leaseSeconds = integer('leaseSeconds', given.leaseSeconds ?? LEASE_SECONDS_DEFAULT, 1, LEASE_SECONDS_MAX);
     this.#waitSeconds = integer('waitSeconds', given.waitSeconds ?? WAIT_SECONDS_DEFAULT, 0, WAIT_SECONDS_MAX);
-    this.#concurrency = integer('concurrency', given.concurrency ?? 1, 1, CONCURRENCY_MAX);
+    const concurrency = integer('concurrency', given.concurrency ?? 1, 1, CONCURRENCY_MAX);
     this.#graceSeconds = given.graceSeconds ?? GRACE_SECONDS_DEFAULT;
     if (!(this.#graceSeconds >= 0 && this.#graceSeconds <= GRACE_SECONDS_MAX)) {
       throw new RangeError(`graceSeconds must be 0..${GRACE_SECONDS_MAX}, got ${this.#graceSeconds}`);
@@ -371,15 +370,20 @@ export class Worker {
     this.#listener = given.listener ?? {};
     this.#logStackTraces = given.logStackTraces ?? true;
     this.#watchdog = new Watchdog(integer('maxAbandonedHandlers', given.maxAbandonedHandlers ?? 0, 0, CONCURRENCY_MAX));
-    const prefetch = integer('prefetch', given.prefetch ?? 0, 0, PREFETCH_MAX);
-    const maxPendingReports = integer('maxPendingReports', given.maxPendingReports ?? 0, 0, PENDING_REPORTS_MAX);
-    if (prefetch > 0 || maxPendingReports > 0) {
-      this.#pipeline = new Pipeline(
-        { concurrency: this.#concurrency, prefetch, maxPendingReports },
-        { work: (claim, onReport) => this.#work(claim, onReport), release: (claim) => this.#release(claim), onRoom: () => this.#wake() },
-      );
-    }
-    this.#heartbeats = new Heartbeats(this.#client, this.#leaseSeconds, this.#pipeline !== undefined, (claim, problem) => {
+    this.#pipeline = new Pipeline(
+      {
+        concurrency,
+        prefetch: optionalSize('prefetch', given.prefetch, PREFETCH_MAX),
+        maxPendingReports: optionalSize('maxPendingReports', given.maxPendingReports, PENDING_REPORTS_MAX),
+      },
+      {
+        execute: (claim) => this.#execute(claim),
+        report: (claim, outcome, claimNext) => this.#report(claim, outcome, claimNext),
+        release: (claim) => this.#release(claim),
+        onDemand: () => this.#wake(),
+      },
+    );
+    this.#heartbeats = new Heartbeats(this.#client, this.#leaseSeconds, (claim, problem) => {
       this.#warnUnreachable(problem);
       this.#hear(() => this.#listener.heartbeatFailed?.(claim.job, problem));
     });
@@ -442,21 +446,19 @@ export class Worker {
 
   async #close(): Promise<void> {
     this.#closing.abort();
-    this.#pipeline?.close();
+    this.#pipeline.close();
     this.#wake();
-    // A job whose handler or listener has called this may not be among the works yet.
-    await Promise.resolve();
-    const done = Promise.allSettled([this.#claiming, ...this.#works.values()]);
+    const done = Promise.allSettled([this.#claiming]).then(() => this.#pipeline.idle());
     if (!(await settlesWithin(this.#graceSeconds * 1000, done))) {
       this.#draining = true;
-      for (const claim of this.#works.keys()) {
+      for (const claim of this.#pipeline.held) {
         claim.cancel('the worker closes');
       }
       await this.#waitForHandlers();
       await settlesWithin(RELEASE_WITHIN_MS, done);
     }
     this.#ended.abort();
-    for (const claim of this.#works.keys()) {
+    for (const claim of this.#pipeline.held) {
       claim.lose('the worker closed');
       claim.end();
     }
@@ -475,58 +477,37 @@ export class Worker {
 
   async #claimWhileOpen(): Promise<void> {
     while (!this.#closing.signal.aborted) {
-      const free = this.#pipeline?.room ?? this.#concurrency - this.#works.size;
-      if (free === 0) {
+      const demand = this.#pipeline.demand;
+      if (demand === undefined) {
         await new Promise<void>((resolve) => {
           this.#wake = () => {
             this.#wake = () => {};
             resolve();
           };
         });
-        if (this.#pipeline !== undefined) {
-          // One request claims for all the slots that become free in this turn of the event loop.
-          await nextTurn();
-        }
+        // One request claims for all the slots that become free in this turn of the event loop.
+        await nextTurn();
         continue;
       }
       const sentMs = performance.now();
-      const claims = await this.#claims(this.#request(randomUUID(), this.#waitSeconds, Math.min(free, JOBS_PER_CLAIM_MAX)), sentMs);
-      if (this.#closing.signal.aborted) {
-        await Promise.all(claims.map((claim) => this.#release(claim)));
-        return;
-      }
-      claims.forEach((claim) => this.#start(claim));
-      this.#pipeline?.startWaiting();
-      if (claims.length === 0) {
+      const claims = await this.#claims(this.#request(randomUUID(), this.#waitSeconds, demand), sentMs);
+      this.#pipeline.add(claims, demand);
+      if (claims.length === 0 && demand.free > 0) {
         await pause(Math.max(0, sentMs + EMPTY_CLAIMS_APART_MS_MIN - performance.now()), this.#closing.signal);
       }
     }
   }
 
-  #start(claim: Claim): void {
-    if (this.#pipeline !== undefined) {
-      const work = this.#pipeline.add(claim).then(() => void this.#works.delete(claim));
-      this.#works.set(claim, work);
-      return;
-    }
-    const work = this.#work(claim).then(async (next) => {
-      // No await between this look and the start: close() waits for the works that there are when it is called.
-      if (next !== undefined && !this.#closing.signal.aborted) {
-        this.#works.delete(claim);
-        this.#start(next);
-        return;
-      }
-      if (next !== undefined) {
-        await this.#release(next);
-      }
-      this.#works.delete(claim);
-      this.#wake();
-    });
-    this.#works.set(claim, work);
-  }
-
-  #request(requestId: string, waitSeconds: number, maxJobs: number): ClaimJobRequest {
-    return { queues: this.#queues, worker: this.#label, leaseSeconds: this.#leaseSeconds, waitSeconds, maxJobs, requestId };
+  #request(requestId: string | undefined, waitSeconds: number, { free, ahead }: Demand): ClaimJobRequest {
+    return {
+      queues: this.#queues,
+      worker: this.#label,
+      leaseSeconds: this.#leaseSeconds,
+      waitSeconds: free > 0 ? waitSeconds : 0,
+      maxJobs: free || undefined,
+      maxJobsAhead: ahead || undefined,
+      requestId,
+    };
   }
 
   /**
@@ -557,7 +538,7 @@ export class Worker {
       const late = this.#isLate(sentMs, request.waitSeconds ?? 0);
       const claims = this.#heartbeats.standIn.inOneMessage(() => answer.jobs.map((job) => this.#held(job, late)));
       if (this.#requireFencing && answer.fencingEnforced !== true) {
-        await Promise.all(claims.map((claim) => this.#release(claim)));
+        this.#pipeline.release(claims);
         throw new UnfencedServer();
       }
       return claims;
@@ -569,8 +550,8 @@ export class Worker {
   // The claim that was broken off may have been given jobs. Asked again under its id the server names them.
   async #takeBack(request: ClaimJobRequest): Promise<void> {
     try {
-      const { jobs } = await this.#client.claimJob({ ...request, waitSeconds: 0 }, { signal: this.#ended.signal });
-      await Promise.all(jobs.map((job) => this.#release(this.#held(job, false))));
+      const { jobs } = await this.#client.claimJob(this.#request(request.requestId, 0, ONE_JOB), { signal: this.#ended.signal });
+      this.#pipeline.release(jobs.map((job) => this.#held(job, false)));
     } catch (unreachable) {
       // Their leases will run out: all that can be done without the server.
       if (!(unreachable instanceof AgwpError)) {
@@ -588,10 +569,11 @@ export class Worker {
     return new Claim(this.#heartbeats, job, this.#label, late);
   }
 
-  /** Answers the claim that the report of this one was given; undefined for none. */
-  async #work(claim: Claim, onReport?: () => void): Promise<Claim | undefined> {
+  async #execute(claim: Claim): Promise<Outcome | undefined> {
     this.#hear(() => this.#listener.claimed?.(claim.job));
+    const startedMs = performance.now();
     const outcome = await this.#watchdog.watch(claim, () => this.#outcome(claim));
+    this.#pipeline.window.record(performance.now() - startedMs);
     if (outcome === undefined) {
       // The handler is still running, so the job's concurrency key is not freed.
       this.#hear(() => this.#listener.lost?.(claim.job, claim.whyLost));
@@ -614,15 +596,12 @@ export class Worker {
       await this.#release(claim, outcome.postponeSeconds);
       return undefined;
     }
-    // The next handler may reuse the result object before this report is sent.
-    const reported = onReport === undefined ? outcome : snapshot(outcome);
     await claim.log?.close();
-    onReport?.();
-    return this.#report(claim, reported);
+    return outcome;
   }
 
-  async #report(claim: Claim, outcome: Outcome): Promise<Claim | undefined> {
-    const requestId = this.#pipeline !== undefined || this.#closing.signal.aborted ? undefined : randomUUID();
+  async #report(claim: Claim, outcome: Outcome, claimsNext: boolean): Promise<Claim | undefined> {
+    const requestId = claimsNext ? randomUUID() : undefined;
     const claimNext = requestId === undefined ? undefined : { queues: this.#queues, leaseSeconds: this.#leaseSeconds, requestId };
     const sentMs = performance.now();
     const report: Report = await this.#reports.report(claim, outcome, claimNext).catch(() => ({ result: 'unknown' }));
@@ -640,7 +619,7 @@ export class Worker {
   async #given(requestId: string, answer: Job | undefined, sentMs: number): Promise<Claim | undefined> {
     if (answer === undefined) {
       // Refused claims are what the next one of run() will hear too.
-      const [given] = await this.#claims(this.#request(requestId, 0, 1), sentMs).catch(() => []);
+      const [given] = await this.#claims(this.#request(requestId, 0, ONE_JOB), sentMs).catch(() => []);
       return given;
     }
     // Every server that returns a next job checks fencing tokens, so requireFencing needs no check here.
@@ -713,6 +692,10 @@ export class Worker {
       warnOf(thrown);
     }
   }
+}
+
+function optionalSize(name: string, value: number | null | undefined, max: number): number | undefined {
+  return value === undefined || value === null ? undefined : integer(name, value, 0, max);
 }
 
 function withoutRouter({ router, ...options }: Partial<WorkerOptions & RouterWorkerOptions>): WorkerOptions {

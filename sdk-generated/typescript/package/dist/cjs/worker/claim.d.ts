@@ -25,6 +25,7 @@ export declare class Claim {
     constructor(heartbeats: Heartbeats, job: Job, label: string, atOnce: boolean);
     /** The number of this claim: a later claim of the job, though by a worker of the same label, has a larger one. */
     get fencingToken(): number | bigint;
+    get isLastAttempt(): boolean;
     /** Aborted when the handler is to stop. */
     get signal(): AbortSignal;
     get isLost(): boolean;

@@ -16,7 +16,7 @@ export declare class Heartbeats {
     /** Is told of each that did not get through and will be sent again. */
     readonly failed: (claim: Claim, problem: AgwpError) => void;
     readonly standIn: StandIn;
-    constructor(client: LenientClient, leaseSeconds: number, threadBatches: boolean,
+    constructor(client: LenientClient, leaseSeconds: number,
     /** Is told of each that did not get through and will be sent again. */
     failed: (claim: Claim, problem: AgwpError) => void);
     /** Sends the heartbeat of a claim after the time given, or earlier with another's. */

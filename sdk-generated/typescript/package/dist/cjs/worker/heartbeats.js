@@ -20,7 +20,7 @@ class Heartbeats {
     #waiting = new Set();
     #aheadMs;
     #callsForMany;
-    constructor(client, leaseSeconds, threadBatches,
+    constructor(client, leaseSeconds,
     /** Is told of each that did not get through and will be sent again. */
     failed) {
         this.client = client;
@@ -29,7 +29,7 @@ class Heartbeats {
         // Half of the time between two heartbeats: once taken along, a claim stays in step with the others.
         this.#aheadMs = (leaseSeconds * 1000) / 6;
         this.#callsForMany = new shared_js_1.CallsForMany(leaseSeconds);
-        this.standIn = new stand_in_js_1.StandIn(client.connection, leaseSeconds * 1000, threadBatches);
+        this.standIn = new stand_in_js_1.StandIn(client.connection, leaseSeconds * 1000);
     }
     /** Sends the heartbeat of a claim after the time given, or earlier with another's. */
     sendIn(ms, claim) {

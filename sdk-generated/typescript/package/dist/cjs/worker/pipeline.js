@@ -3,108 +3,171 @@
 "use strict";
 Object.defineProperty(exports, "__esModule", { value: true });
 exports.Pipeline = void 0;
+const outcome_js_1 = require("./outcome.js");
+const semaphore_js_1 = require("./semaphore.js");
+const window_js_1 = require("./window.js");
 const CONCURRENT_RELEASES = 16;
 /** How long handlers may start back to back before the event loop gets a turn for reports, heartbeats and signals. */
 const SLICE_MS = 10;
+/** Bounds the waiting jobs and the pending reports together, in multiples of the window. */
+const WINDOWS_HELD = 3;
+/** How long a job waits for a slot before a worker with an adaptive prefetch releases it. */
+const SLOT_WAIT_MS_MAX = 1_000;
 /**
- * Schedules the claims of a worker with `prefetch` or `maxPendingReports`. A claim waits for a slot, runs, and then awaits the
- * acknowledgement of its report. Each unacknowledged report beyond `maxPendingReports` occupies a slot.
+ * Assigns claims to handler slots, and decides how many jobs to claim. A claim waits for a slot, runs, and then awaits the acknowledgement
+ * of its report, either in its slot or as a pending report.
  */
 class Pipeline {
+    window;
+    /** Every claim that is not yet reported, released or lost. */
+    held = new Set();
     #limits;
     #steps;
-    /** In claim order, each with the function that resolves the promise from `add`. */
-    #waiting = new Map();
-    #running = 0;
-    #reporting = 0;
+    /** In claim order. */
+    #waiting = new Set();
+    #releases = new semaphore_js_1.Semaphore(CONCURRENT_RELEASES);
+    #slots = 0;
+    #pending = 0;
+    /** Whether the last response had jobs that were claimed ahead. */
+    #backlog = false;
     #sliceEndsMs;
     #closed = false;
+    #onIdle;
     constructor(limits, steps) {
         this.#limits = limits;
         this.#steps = steps;
+        this.window = new window_js_1.AdaptiveWindow(limits.concurrency);
     }
-    /** How many more jobs the worker may claim. */
-    get room() {
-        return this.#freeSlots + this.#limits.prefetch - this.#waiting.size;
+    /** The size of the next claim request, or undefined if the worker must not claim now. */
+    get demand() {
+        const { prefetch, maxPendingReports } = this.#limits;
+        const window = this.window.size;
+        const allowed = prefetch ?? (maxPendingReports === undefined ? Math.min(window, WINDOWS_HELD * window - this.#pending) : window);
+        const unused = this.#freeSlots - this.#waiting.size;
+        const room = unused + allowed;
+        const free = Math.min(Math.max(0, unused), room);
+        const least = prefetch === undefined ? Math.max(1, Math.floor(window / 2)) : 1;
+        return room >= least && (free >= 1 || this.#backlog) ? { free, ahead: Math.min(window_js_1.WINDOW_MAX, room - free) } : undefined;
     }
-    /** Queues a claim for `startWaiting`. Resolves when the claim is reported, released or lost. */
-    add(claim) {
-        return new Promise((resolve) => {
-            this.#waiting.set(claim, resolve);
-            claim.onLost = () => void this.#drop(claim);
-        });
+    /** Starts or queues the claims of one response. */
+    add(claims, requested) {
+        if (this.#closed) {
+            this.release(claims);
+            return;
+        }
+        this.#backlog = claims.length > requested.free;
+        for (const claim of claims) {
+            this.held.add(claim);
+            this.#waiting.add(claim);
+            claim.onLost = () => this.release([claim]);
+        }
+        if (this.#backlog && this.#limits.prefetch === undefined) {
+            setTimeout(() => this.#releaseOverdue(claims), SLOT_WAIT_MS_MAX).unref();
+        }
+        // A job that was claimed for a free slot may be on its last attempt, so it must not wait.
+        this.#startWaiting(requested.free === 0);
     }
-    /** Starts waiting claims in the free slots. */
-    startWaiting() {
-        for (const [claim, resolve] of this.#waiting) {
-            if (this.#closed || this.#freeSlots <= 0 || this.#mustYield()) {
-                return;
-            }
-            // After a pause of the process, the claim's timers may not have fired yet.
-            claim.checkLease();
-            if (claim.isLost) {
-                void this.#drop(claim);
-            }
-            else {
-                this.#waiting.delete(claim);
-                resolve(this.#run(claim));
-            }
+    /** Releases claims whose handlers never started. A running handler can call this by detecting a loss, so the listener runs later. */
+    release(claims) {
+        for (const claim of claims) {
+            claim.onLost = undefined;
+            this.held.add(claim);
+            this.#waiting.delete(claim);
+            void this.#releases.run(() => this.#steps.release(claim)).then(() => this.#finish(claim));
         }
     }
     /** Starts no more handlers, and releases the waiting claims. */
     close() {
         this.#closed = true;
-        const claims = this.#waiting.keys();
-        const releaseRest = async () => {
-            for (const claim of claims) {
-                await this.#drop(claim);
-            }
-        };
-        for (let i = 0; i < CONCURRENT_RELEASES; i++) {
-            void releaseRest();
+        this.release(this.#waiting);
+    }
+    /** Resolves when no claim is held. For one caller. */
+    async idle() {
+        if (this.held.size > 0) {
+            await new Promise((resolve) => {
+                this.#onIdle = resolve;
+            });
         }
     }
+    /** Each pending report beyond the limit occupies a slot. */
     get #freeSlots() {
-        return this.#limits.concurrency - this.#running - Math.max(0, this.#reporting - this.#limits.maxPendingReports);
+        const { concurrency, maxPendingReports = concurrency + WINDOWS_HELD * window_js_1.WINDOW_MAX } = this.#limits;
+        return concurrency - this.#slots - Math.max(0, this.#pending - maxPendingReports);
     }
+    #startWaiting(mayYield = true) {
+        while (this.#waiting.size > 0 && this.#freeSlots > 0 && !(this.#isSliceOver() && mayYield)) {
+            const [claim] = this.#waiting;
+            // After a pause of the process, the claim's timers may not have fired yet.
+            claim.checkLease();
+            // Detecting a loss can call `onLost`, which removes the claim.
+            const isLost = claim.isLost;
+            if (!this.#waiting.delete(claim)) {
+                continue;
+            }
+            if (isLost) {
+                this.release([claim]);
+            }
+            else {
+                this.#slots++;
+                void this.#run(claim);
+            }
+        }
+    }
+    /** Processes a claim in a slot that the caller has counted. */
     async #run(claim) {
-        let isReporting = false;
-        this.#running++;
-        await this.#steps.work(claim, () => {
-            isReporting = true;
-            this.#running--;
-            this.#reporting++;
+        const outcome = await this.#steps.execute(claim);
+        if (outcome !== undefined && this.#mayLeaveSlot(claim)) {
+            // The next handler may reuse the result object before this report is sent.
+            const reported = this.#steps.report(claim, (0, outcome_js_1.snapshot)(outcome), false);
+            this.#slots--;
+            this.#pending++;
             this.#advance();
-        });
-        if (isReporting) {
-            this.#reporting--;
+            await reported;
+            this.#pending--;
         }
         else {
-            this.#running--;
+            this.#passSlot(outcome && (await this.#steps.report(claim, outcome, this.#waiting.size === 0 && !this.#closed)));
+        }
+        this.#finish(claim);
+    }
+    #mayLeaveSlot(claim) {
+        return !claim.isLastAttempt && (this.#limits.maxPendingReports ?? this.window.size) > 0;
+    }
+    /** Gives a slot to the job that its report claimed, or frees the slot. */
+    #passSlot(next) {
+        if (next === undefined || this.#closed) {
+            this.#slots--;
+            this.release(next === undefined ? [] : [next]);
+        }
+        else {
+            this.held.add(next);
+            void this.#run(next);
+        }
+    }
+    #finish(claim) {
+        this.held.delete(claim);
+        if (this.held.size === 0) {
+            this.#onIdle?.();
         }
         this.#advance();
     }
     #advance() {
-        this.startWaiting();
-        this.#steps.onRoom();
+        this.#startWaiting();
+        this.#steps.onDemand();
     }
-    async #drop(claim) {
-        const resolve = this.#waiting.get(claim);
-        if (resolve !== undefined) {
-            this.#waiting.delete(claim);
-            // Deferred, because a running handler can detect the loss, and the listener must not run inside that handler.
-            const released = Promise.resolve().then(() => this.#steps.release(claim));
-            resolve(released);
-            this.#steps.onRoom();
-            await released;
+    #releaseOverdue(claims) {
+        const overdue = claims.filter((claim) => this.#waiting.has(claim));
+        if (overdue.length > 0) {
+            this.window.close();
+            this.release(overdue);
         }
     }
-    #mustYield() {
+    #isSliceOver() {
         if (this.#sliceEndsMs === undefined) {
             this.#sliceEndsMs = performance.now() + SLICE_MS;
             setImmediate(() => {
                 this.#sliceEndsMs = undefined;
-                this.startWaiting();
+                this.#startWaiting();
             });
             return false;
         }

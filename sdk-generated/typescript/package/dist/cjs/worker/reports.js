@@ -9,12 +9,17 @@ const errors_js_1 = require("../errors.js");
 const json_js_1 = require("../json.js");
 const pause_js_1 = require("../pause.js");
 const outcome_js_1 = require("./outcome.js");
+const semaphore_js_1 = require("./semaphore.js");
 const shared_js_1 = require("./shared.js");
 const TRY_FOR_MS_MIN = 60_000;
 const PAUSE_MS_MAX = 2_000;
 const FREE_KEY_SECONDS = 5;
-/** A report with more evidence than this, in characters, makes no others wait for it; 100 with less fit in a call. */
-const SHARED_CHARS_MAX = 16 * 1024;
+/** A report with more evidence than this makes no others wait for it. */
+const SHARED_BYTES_MAX = 16 * 1024;
+/** About the size of a batch entry without its variable parts. */
+const ENTRY_BYTES = 200;
+/** Bounds the requests for single jobs that follow a failed batch, each of which needs a connection. */
+const CONCURRENT_FALLBACKS = 100;
 /**
  * Tells the server how a claim ended. When no answer comes it looks the job up: the report may have been taken, and reporting it
  * again would then be refused; or it was not, and is sent again.
@@ -25,13 +30,14 @@ class Reports {
     signal;
     #completions;
     #failures;
+    #fallbacks = new semaphore_js_1.Semaphore(CONCURRENT_FALLBACKS);
     /** @param signal ends the tries when the worker has no more time */
     constructor(client, leaseSeconds, signal) {
         this.client = client;
         this.leaseSeconds = leaseSeconds;
         this.signal = signal;
-        this.#completions = new shared_js_1.SharedCalls(({ jobId, completion }) => client.completeJob(jobId, completion, { signal }), (completions) => client.completeJobs({ completions }, { signal }), new shared_js_1.CallsForMany(leaseSeconds));
-        this.#failures = new shared_js_1.SharedCalls(({ jobId, failure }) => client.failJob(jobId, failure, { signal }), (failures) => client.failJobs({ failures }, { signal }), new shared_js_1.CallsForMany(leaseSeconds));
+        this.#completions = new shared_js_1.SharedCalls(({ jobId, completion }) => client.completeJob(jobId, completion, { signal }), (completions) => client.completeJobs({ completions, omitJobs: true }, { signal }), new shared_js_1.CallsForMany(leaseSeconds), this.#fallbacks);
+        this.#failures = new shared_js_1.SharedCalls(({ jobId, failure }) => client.failJob(jobId, failure, { signal }), (failures) => client.failJobs({ failures }, { signal }), new shared_js_1.CallsForMany(leaseSeconds), this.#fallbacks);
     }
     /** @param claimNext what the worker is ready to do next; undefined for nothing */
     report(claim, outcome, claimNext) {
@@ -70,12 +76,15 @@ class Reports {
         const jobId = claim.job.jobId;
         const call = { jobId, completion: request };
         const attestation = completion.attestation;
+        const evidence = evidenceBytes(completion);
+        const traits = traitsOf(claim, completion, evidence + bytesOf(completion.summary) + bytesOf(completion.logUrl));
         const digest = () => (attestation === undefined ? undefined : `sha256:${sha256(node_buffer_1.Buffer.from(attestation.body, 'base64'))}`);
-        return this.#untilKnown(claim, () => (isLarge(completion) ? this.client.completeJob(jobId, request, { signal: this.signal }) : this.#completions.send(call)), (now) => now.state === 'succeeded' && isOfHolder(claim, now) && now.outcome === completion.outcome && now.attestationDigest === digest());
+        return this.#untilKnown(claim, () => (evidence > SHARED_BYTES_MAX ? this.client.completeJob(jobId, request, { signal: this.signal }) : this.#completions.send(call, traits)), (now) => now.state === 'succeeded' && isOfHolder(claim, now) && now.outcome === completion.outcome && now.attestationDigest === digest());
     }
     #fail(claim, failure) {
         const request = { ...failure, worker: claim.label, fencingToken: claim.fencingToken };
-        return this.#untilKnown(claim, () => this.#failures.send({ jobId: claim.job.jobId, failure: request }), (now) => now.state !== 'claimed' && now.attempts === claim.job.attempts && now.lastError?.reason === failure.reason);
+        const traits = traitsOf(claim, failure, bytesOf(failure.reason) + bytesOf(failure.message));
+        return this.#untilKnown(claim, () => this.#failures.send({ jobId: claim.job.jobId, failure: request }, traits), (now) => now.state !== 'claimed' && now.attempts === claim.job.attempts && now.lastError?.reason === failure.reason);
     }
     async #untilKnown(claim, report, wasTaken) {
         const giveUpMs = performance.now() + Math.max(TRY_FOR_MS_MIN, this.leaseSeconds * 1000);
@@ -105,7 +114,7 @@ class Reports {
     async #lookUp(claim, wasTaken) {
         let now;
         try {
-            now = await this.client.getJob(claim.job.jobId, { signal: this.signal });
+            now = await this.#fallbacks.run(() => this.client.getJob(claim.job.jobId, { signal: this.signal }));
         }
         catch (unreadable) {
             if (unreadable instanceof errors_js_1.AgwpError) {
@@ -117,8 +126,15 @@ class Reports {
     }
 }
 exports.Reports = Reports;
-function isLarge({ attestation, result }) {
-    return (attestation?.body.length ?? 0) + (result === undefined ? 0 : (0, json_js_1.writeJson)(result).length) > SHARED_CHARS_MAX;
+function traitsOf(claim, { claimNext }, contentBytes) {
+    const bytes = ENTRY_BYTES + claim.label.length + contentBytes + bytesOf(claimNext?.queues.join());
+    return { bytes, claimsNext: claimNext !== undefined, isUrgent: claim.isLastAttempt };
+}
+function evidenceBytes({ attestation, result }) {
+    return (attestation?.body.length ?? 0) + (result === undefined ? 0 : bytesOf((0, json_js_1.writeJson)(result)));
+}
+function bytesOf(text) {
+    return typeof text === 'string' ? node_buffer_1.Buffer.byteLength(text) : 0;
 }
 function isOfHolder(claim, now) {
     // A label holds no bar, so what follows the last one is the label.

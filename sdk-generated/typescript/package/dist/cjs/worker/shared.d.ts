@@ -2,6 +2,7 @@
 
 import type { Job } from '../models/Job.js';
 import type { JobResults } from '../results.js';
+import type { Semaphore } from './semaphore.js';
 /** Whether a call for many is worth a try. A 1.0.0 server has none; after two leases it may have been upgraded. */
 export declare class CallsForMany {
     #private;
@@ -9,6 +10,14 @@ export declare class CallsForMany {
     constructor(leaseSeconds: number);
     get areTried(): boolean;
     refused(refusal: unknown): void;
+}
+/** What batching needs to know about a report. */
+export interface ReportTraits {
+    /** The approximate size of the report as JSON. */
+    readonly bytes: number;
+    readonly claimsNext: boolean;
+    /** Whether the report starts a request immediately. */
+    readonly isUrgent: boolean;
 }
 /**
  * Sends reports of one kind, those that wait at the same moment in one call (ADR-0030). One that finds none under way is sent at once; those
@@ -19,7 +28,8 @@ export declare class SharedCalls<R> {
     private readonly one;
     private readonly many;
     private readonly callsForMany;
-    constructor(one: (report: R) => Promise<Job>, many: (reports: R[]) => Promise<JobResults>, callsForMany: CallsForMany);
-    /** Answers and rejects as the call for one does. */
-    send(report: R): Promise<Job>;
+    private readonly fallbacks;
+    constructor(one: (report: R) => Promise<Job>, many: (reports: R[]) => Promise<JobResults>, callsForMany: CallsForMany, fallbacks: Semaphore);
+    /** Settles as the call for one does, except that the job may be undefined unless the report claims the next job. */
+    send(report: R, traits: ReportTraits): Promise<Job | undefined>;
 }

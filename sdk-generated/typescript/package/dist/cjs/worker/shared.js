@@ -4,10 +4,13 @@
 Object.defineProperty(exports, "__esModule", { value: true });
 exports.SharedCalls = exports.CallsForMany = void 0;
 const errors_js_1 = require("../errors.js");
-const PER_CALL_MAX = 100;
+const PER_CALL_MAX = 1_000;
+const CLAIMS_PER_CALL_MAX = 100;
+/** Leaves a margin below the 1 MiB body limit that proxies commonly have, because sizes are estimates. */
+const BYTES_PER_CALL_MAX = 768 * 1024;
 /** Doubled for each further call under way: a server that is slow since it has much to do gets fewer and fuller ones. */
 const WAIT_MS_MAX = 10;
-const DOUBLED_MAX = 6;
+const DOUBLED_MAX = 3;
 const LEASES_WITHOUT = 2;
 /** Whether a call for many is worth a try. A 1.0.0 server has none; after two leases it may have been upgraded. */
 class CallsForMany {
@@ -34,23 +37,25 @@ class SharedCalls {
     one;
     many;
     callsForMany;
+    fallbacks;
     #waiting = [];
     #sending = 0;
-    constructor(one, many, callsForMany) {
+    #isScheduled = false;
+    constructor(one, many, callsForMany, fallbacks) {
         this.one = one;
         this.many = many;
         this.callsForMany = callsForMany;
+        this.fallbacks = fallbacks;
     }
-    /** Answers and rejects as the call for one does. */
-    async send(report) {
-        const job = this.callsForMany.areTried ? await this.#shared(report) : undefined;
-        return job ?? this.one(report);
-    }
-    #shared(report) {
+    /** Settles as the call for one does, except that the job may be undefined unless the report claims the next job. */
+    send(report, traits) {
+        if (!this.callsForMany.areTried) {
+            return this.#sendAlone(report);
+        }
         return new Promise((resolve, reject) => {
-            const mine = { report, resolve, reject };
+            const mine = { report, traits, resolve, reject };
             this.#waiting.push(mine);
-            if (this.#sending === 0) {
+            if (this.#sending === 0 || traits.isUrgent) {
                 this.#begin();
             }
             else if (this.#waiting.length === 1) {
@@ -58,11 +63,29 @@ class SharedCalls {
             }
         });
     }
+    #sendAlone(report) {
+        return this.fallbacks.run(() => this.one(report));
+    }
+    #takeBatch() {
+        const sizeMax = Math.min(this.#waiting.length, PER_CALL_MAX);
+        let size = 0;
+        for (let bytes = 0, claims = 0; size < sizeMax && bytes < BYTES_PER_CALL_MAX && claims < CLAIMS_PER_CALL_MAX; size++) {
+            const { traits } = this.#waiting[size];
+            bytes += traits.bytes;
+            claims += traits.claimsNext ? 1 : 0;
+        }
+        return this.#waiting.splice(0, size);
+    }
     #begin() {
+        if (this.#isScheduled) {
+            return;
+        }
+        this.#isScheduled = true;
         this.#sending++;
         // What else ends in this turn of the event loop goes along.
         setImmediate(async () => {
-            const reports = this.#waiting.splice(0, PER_CALL_MAX);
+            this.#isScheduled = false;
+            const reports = this.#takeBatch();
             this.#goOn();
             await this.#sendTogether(reports);
             this.#sending--;
@@ -86,13 +109,16 @@ class SharedCalls {
         try {
             const { results } = await this.many(waiting.map((each) => each.report));
             waiting.forEach((each, i) => {
-                const { job, error } = results[i] ?? {};
+                const result = results[i];
                 // A database that could not be reached is no verdict on the report.
-                if (error === undefined || error.code === 'unavailable') {
-                    each.resolve(job);
+                if (result === undefined || result.error?.code === 'unavailable') {
+                    each.resolve(this.#sendAlone(each.report));
+                }
+                else if (result.error === undefined) {
+                    each.resolve(result.job);
                 }
                 else {
-                    each.reject(error);
+                    each.reject(result.error);
                 }
             });
         }
@@ -100,7 +126,7 @@ class SharedCalls {
             const passes = (0, errors_js_1.mayPass)(failed);
             // Else it was refused for the fault of one of them, or by a server without batch operations.
             this.callsForMany.refused(failed);
-            waiting.forEach((each) => (passes ? each.reject(failed) : each.resolve()));
+            waiting.forEach((each) => (passes ? each.reject(failed) : each.resolve(this.#sendAlone(each.report))));
         }
     }
 }

@@ -11,8 +11,6 @@ export interface Start {
     readonly caFile: string | undefined;
     readonly leaseMs: number;
     readonly tickMs: number;
-    /** Whether heartbeats share requests. A pipeline holds too many claims for one connection each. */
-    readonly batches: boolean;
 }
 /** A claim as the thread knows it. All times are of the event loop's clock. */
 export interface Held {
@@ -45,8 +43,7 @@ export declare class StandIn {
     #private;
     private readonly connection;
     private readonly leaseMs;
-    private readonly batches;
-    constructor(connection: Connection, leaseMs: number, batches: boolean);
+    constructor(connection: Connection, leaseMs: number);
     /** Runs a function that creates claims, and sends them all to the thread before any handler can block the event loop. */
     inOneMessage<T>(create: () => T): T;
     /** Says how a claim stands now. */

@@ -17,7 +17,6 @@ const AGAIN_MS_MAX = 3_600_000;
 class StandIn {
     connection;
     leaseMs;
-    batches;
     #held = new Map();
     #claims = new Map();
     #ended = [];
@@ -27,10 +26,9 @@ class StandIn {
     #awaitsFirstClaim = true;
     #again;
     #running;
-    constructor(connection, leaseMs, batches) {
+    constructor(connection, leaseMs) {
         this.connection = connection;
         this.leaseMs = leaseMs;
-        this.batches = batches;
     }
     /** Runs a function that creates claims, and sends them all to the thread before any handler can block the event loop. */
     inOneMessage(create) {
@@ -98,7 +96,7 @@ class StandIn {
         const tickMs = Math.min(TICK_MS_MAX, this.leaseMs / TICKS_PER_LEASE);
         try {
             const { port1, port2 } = new node_worker_threads_1.MessageChannel();
-            const workerData = { port: port2, server, caFile, leaseMs: this.leaseMs, tickMs, batches: this.batches };
+            const workerData = { port: port2, server, caFile, leaseMs: this.leaseMs, tickMs };
             // Without the options of this process, some of which, as --input-type, no thread takes.
             const thread = (0, _thread_1.startThread)({ workerData, transferList: [port2], execArgv: [] });
             thread.on('error', (failed) => this.#running?.thread === thread && this.#without(failed)).unref();

@@ -50,13 +50,14 @@ export interface WorkerOptions {
     /** How many jobs run at once. 1..1000. Defaults to 1. */
     concurrency?: number;
     /**
-     * How many claimed jobs may wait for a free slot. Their leases are renewed, and `close()` releases them. A job's timeout runs while the
-     * job waits, so do not prefetch for slow handlers. 0..1000. Defaults to 0.
+     * How many claimed jobs may wait for a free slot. Their leases are renewed, and `close()` releases them. 0..1000. By default the worker
+     * claims about 0.1 s of work ahead, or nothing if its handlers are slow, and releases a job that has waited for a second.
      */
     prefetch?: number;
     /**
      * How many outcomes may await the server's acknowledgement without occupying a slot. Their leases are renewed, and `close()` waits for
-     * the acknowledgements. 0..1000. Defaults to 0.
+     * the acknowledgements. The outcome of a last attempt keeps its slot. 0..1000. By default, outcomes free their slots only while the
+     * handlers are fast.
      */
     maxPendingReports?: number;
     /** Seconds `close()` lets handlers run before it aborts them. 0..86400. Defaults to 10. */

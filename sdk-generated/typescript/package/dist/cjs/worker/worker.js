@@ -36,7 +36,7 @@ const PENDING_REPORTS_MAX = 1_000;
 const GRACE_SECONDS_DEFAULT = 10;
 const GRACE_SECONDS_MAX = 86_400;
 const QUEUES_MAX = 32;
-const JOBS_PER_CLAIM_MAX = 1_000;
+const ONE_JOB = { free: 1, ahead: 0 };
 const UNAVAILABLE_PAUSE_MS_MAX = 5_000;
 /** A shutdown logs that it is waiting if a cancelled handler takes longer than this to return. */
 const QUIET_WAIT_MS = 500;
@@ -176,7 +176,6 @@ class Worker {
     #handler;
     #leaseSeconds;
     #waitSeconds;
-    #concurrency;
     #graceSeconds;
     #requireFencing;
     #listener;
@@ -186,12 +185,10 @@ class Worker {
     #warnUnreachable = (0, warnings_js_1.unreachableWarning)();
     #heartbeats;
     #reports;
-    /** Undefined without `prefetch` and `maxPendingReports`: each report then claims the next job. */
     #pipeline;
     #closing = new AbortController();
     #wasAnswered = false;
     #ended = new AbortController();
-    #works = new Map();
     #claiming;
     #closed;
     #draining = false;
@@ -223,7 +220,7 @@ class Worker {
         this.#handler = given.handler;
         this.#leaseSeconds = (0, check_js_1.integer)('leaseSeconds', given.leaseSeconds ?? LEASE_SECONDS_DEFAULT, 1, LEASE_SECONDS_MAX);
         this.#waitSeconds = (0, check_js_1.integer)('waitSeconds', given.waitSeconds ?? WAIT_SECONDS_DEFAULT, 0, WAIT_SECONDS_MAX);
-        this.#concurrency = (0, check_js_1.integer)('concurrency', given.concurrency ?? 1, 1, CONCURRENCY_MAX);
+        const concurrency = (0, check_js_1.integer)('concurrency', given.concurrency ?? 1, 1, CONCURRENCY_MAX);
         this.#graceSeconds = given.graceSeconds ?? GRACE_SECONDS_DEFAULT;
         if (!(this.#graceSeconds >= 0 && this.#graceSeconds <= GRACE_SECONDS_MAX)) {
             throw new RangeError(`graceSeconds must be 0..${GRACE_SECONDS_MAX}, got ${this.#graceSeconds}`);
@@ -232,12 +229,17 @@ class Worker {
         this.#listener = given.listener ?? {};
         this.#logStackTraces = given.logStackTraces ?? true;
         this.#watchdog = new watchdog_js_1.Watchdog((0, check_js_1.integer)('maxAbandonedHandlers', given.maxAbandonedHandlers ?? 0, 0, CONCURRENCY_MAX));
-        const prefetch = (0, check_js_1.integer)('prefetch', given.prefetch ?? 0, 0, PREFETCH_MAX);
-        const maxPendingReports = (0, check_js_1.integer)('maxPendingReports', given.maxPendingReports ?? 0, 0, PENDING_REPORTS_MAX);
-        if (prefetch > 0 || maxPendingReports > 0) {
-            this.#pipeline = new pipeline_js_1.Pipeline({ concurrency: this.#concurrency, prefetch, maxPendingReports }, { work: (claim, onReport) => this.#work(claim, onReport), release: (claim) => this.#release(claim), onRoom: () => this.#wake() });
-        }
-        this.#heartbeats = new heartbeats_js_1.Heartbeats(this.#client, this.#leaseSeconds, this.#pipeline !== undefined, (claim, problem) => {
+        this.#pipeline = new pipeline_js_1.Pipeline({
+            concurrency,
+            prefetch: optionalSize('prefetch', given.prefetch, PREFETCH_MAX),
+            maxPendingReports: optionalSize('maxPendingReports', given.maxPendingReports, PENDING_REPORTS_MAX),
+        }, {
+            execute: (claim) => this.#execute(claim),
+            report: (claim, outcome, claimNext) => this.#report(claim, outcome, claimNext),
+            release: (claim) => this.#release(claim),
+            onDemand: () => this.#wake(),
+        });
+        this.#heartbeats = new heartbeats_js_1.Heartbeats(this.#client, this.#leaseSeconds, (claim, problem) => {
             this.#warnUnreachable(problem);
             this.#hear(() => this.#listener.heartbeatFailed?.(claim.job, problem));
         });
@@ -298,21 +300,19 @@ class Worker {
     }
     async #close() {
         this.#closing.abort();
-        this.#pipeline?.close();
+        this.#pipeline.close();
         this.#wake();
-        // A job whose handler or listener has called this may not be among the works yet.
-        await Promise.resolve();
-        const done = Promise.allSettled([this.#claiming, ...this.#works.values()]);
+        const done = Promise.allSettled([this.#claiming]).then(() => this.#pipeline.idle());
         if (!(await (0, pause_js_1.settlesWithin)(this.#graceSeconds * 1000, done))) {
             this.#draining = true;
-            for (const claim of this.#works.keys()) {
+            for (const claim of this.#pipeline.held) {
                 claim.cancel('the worker closes');
             }
             await this.#waitForHandlers();
             await (0, pause_js_1.settlesWithin)(RELEASE_WITHIN_MS, done);
         }
         this.#ended.abort();
-        for (const claim of this.#works.keys()) {
+        for (const claim of this.#pipeline.held) {
             claim.lose('the worker closed');
             claim.end();
         }
@@ -329,56 +329,36 @@ class Worker {
     }
     async #claimWhileOpen() {
         while (!this.#closing.signal.aborted) {
-            const free = this.#pipeline?.room ?? this.#concurrency - this.#works.size;
-            if (free === 0) {
+            const demand = this.#pipeline.demand;
+            if (demand === undefined) {
                 await new Promise((resolve) => {
                     this.#wake = () => {
                         this.#wake = () => { };
                         resolve();
                     };
                 });
-                if (this.#pipeline !== undefined) {
-                    // One request claims for all the slots that become free in this turn of the event loop.
-                    await (0, promises_1.setImmediate)();
-                }
+                // One request claims for all the slots that become free in this turn of the event loop.
+                await (0, promises_1.setImmediate)();
                 continue;
             }
             const sentMs = performance.now();
-            const claims = await this.#claims(this.#request((0, node_crypto_1.randomUUID)(), this.#waitSeconds, Math.min(free, JOBS_PER_CLAIM_MAX)), sentMs);
-            if (this.#closing.signal.aborted) {
-                await Promise.all(claims.map((claim) => this.#release(claim)));
-                return;
-            }
-            claims.forEach((claim) => this.#start(claim));
-            this.#pipeline?.startWaiting();
-            if (claims.length === 0) {
+            const claims = await this.#claims(this.#request((0, node_crypto_1.randomUUID)(), this.#waitSeconds, demand), sentMs);
+            this.#pipeline.add(claims, demand);
+            if (claims.length === 0 && demand.free > 0) {
                 await (0, pause_js_1.pause)(Math.max(0, sentMs + EMPTY_CLAIMS_APART_MS_MIN - performance.now()), this.#closing.signal);
             }
         }
     }
-    #start(claim) {
-        if (this.#pipeline !== undefined) {
-            const work = this.#pipeline.add(claim).then(() => void this.#works.delete(claim));
-            this.#works.set(claim, work);
-            return;
-        }
-        const work = this.#work(claim).then(async (next) => {
-            // No await between this look and the start: close() waits for the works that there are when it is called.
-            if (next !== undefined && !this.#closing.signal.aborted) {
-                this.#works.delete(claim);
-                this.#start(next);
-                return;
-            }
-            if (next !== undefined) {
-                await this.#release(next);
-            }
-            this.#works.delete(claim);
-            this.#wake();
-        });
-        this.#works.set(claim, work);
-    }
-    #request(requestId, waitSeconds, maxJobs) {
-        return { queues: this.#queues, worker: this.#label, leaseSeconds: this.#leaseSeconds, waitSeconds, maxJobs, requestId };
+    #request(requestId, waitSeconds, { free, ahead }) {
+        return {
+            queues: this.#queues,
+            worker: this.#label,
+            leaseSeconds: this.#leaseSeconds,
+            waitSeconds: free > 0 ? waitSeconds : 0,
+            maxJobs: free || undefined,
+            maxJobsAhead: ahead || undefined,
+            requestId,
+        };
     }
     /**
      * Repeats one claim request until it is answered: an answer that was lost must not strand the jobs in it.
@@ -409,7 +389,7 @@ class Worker {
             const late = this.#isLate(sentMs, request.waitSeconds ?? 0);
             const claims = this.#heartbeats.standIn.inOneMessage(() => answer.jobs.map((job) => this.#held(job, late)));
             if (this.#requireFencing && answer.fencingEnforced !== true) {
-                await Promise.all(claims.map((claim) => this.#release(claim)));
+                this.#pipeline.release(claims);
                 throw new errors_js_1.UnfencedServer();
             }
             return claims;
@@ -420,8 +400,8 @@ class Worker {
     // The claim that was broken off may have been given jobs. Asked again under its id the server names them.
     async #takeBack(request) {
         try {
-            const { jobs } = await this.#client.claimJob({ ...request, waitSeconds: 0 }, { signal: this.#ended.signal });
-            await Promise.all(jobs.map((job) => this.#release(this.#held(job, false))));
+            const { jobs } = await this.#client.claimJob(this.#request(request.requestId, 0, ONE_JOB), { signal: this.#ended.signal });
+            this.#pipeline.release(jobs.map((job) => this.#held(job, false)));
         }
         catch (unreachable) {
             // Their leases will run out: all that can be done without the server.
@@ -437,10 +417,11 @@ class Worker {
     #held(job, late) {
         return new claim_js_1.Claim(this.#heartbeats, job, this.#label, late);
     }
-    /** Answers the claim that the report of this one was given; undefined for none. */
-    async #work(claim, onReport) {
+    async #execute(claim) {
         this.#hear(() => this.#listener.claimed?.(claim.job));
+        const startedMs = performance.now();
         const outcome = await this.#watchdog.watch(claim, () => this.#outcome(claim));
+        this.#pipeline.window.record(performance.now() - startedMs);
         if (outcome === undefined) {
             // The handler is still running, so the job's concurrency key is not freed.
             this.#hear(() => this.#listener.lost?.(claim.job, claim.whyLost));
@@ -461,14 +442,11 @@ class Worker {
             await this.#release(claim, outcome.postponeSeconds);
             return undefined;
         }
-        // The next handler may reuse the result object before this report is sent.
-        const reported = onReport === undefined ? outcome : (0, outcome_js_1.snapshot)(outcome);
         await claim.log?.close();
-        onReport?.();
-        return this.#report(claim, reported);
+        return outcome;
     }
-    async #report(claim, outcome) {
-        const requestId = this.#pipeline !== undefined || this.#closing.signal.aborted ? undefined : (0, node_crypto_1.randomUUID)();
+    async #report(claim, outcome, claimsNext) {
+        const requestId = claimsNext ? (0, node_crypto_1.randomUUID)() : undefined;
         const claimNext = requestId === undefined ? undefined : { queues: this.#queues, leaseSeconds: this.#leaseSeconds, requestId };
         const sentMs = performance.now();
         const report = await this.#reports.report(claim, outcome, claimNext).catch(() => ({ result: 'unknown' }));
@@ -487,7 +465,7 @@ class Worker {
     async #given(requestId, answer, sentMs) {
         if (answer === undefined) {
             // Refused claims are what the next one of run() will hear too.
-            const [given] = await this.#claims(this.#request(requestId, 0, 1), sentMs).catch(() => []);
+            const [given] = await this.#claims(this.#request(requestId, 0, ONE_JOB), sentMs).catch(() => []);
             return given;
         }
         // Every server that returns a next job checks fencing tokens, so requireFencing needs no check here.
@@ -555,6 +533,9 @@ class Worker {
     }
 }
 exports.Worker = Worker;
+function optionalSize(name, value, max) {
+    return value === undefined || value === null ? undefined : (0, check_js_1.integer)(name, value, 0, max);
+}
 function withoutRouter({ router, ...options }) {
     if (router === undefined) {
         return options;
