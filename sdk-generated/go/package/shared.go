@@ -16,6 +16,8 @@ const (
 	// reportWaitMax is doubled for each further call under way: a server that is slow since it has much to do gets fewer and fuller ones.
 	reportWaitMax        = 10 * time.Millisecond
 	reportWaitDoubledMax = 3
+	// urgentRequestsMax lets the reports of quick single-attempt jobs share requests.
+	urgentRequestsMax = 2
 
 	leasesWithoutCallsForMany = 2
 )
@@ -57,7 +59,7 @@ type reportTraits struct {
 	// bytes is the approximate size of the report as JSON.
 	bytes      int
 	claimsNext bool
-	// urgent starts a request immediately.
+	// urgent starts a request immediately, unless urgentRequestsMax are in flight.
 	urgent bool
 }
 
@@ -90,7 +92,7 @@ func (s *sharedCalls[R]) add(ctx context.Context, mine *sharedCall[R]) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	s.waiting = append(s.waiting, mine)
-	if s.sending == 0 || mine.urgent {
+	if s.sending == 0 || mine.urgent && s.sending < urgentRequestsMax {
 		s.begin(ctx)
 	} else if len(s.waiting) == 1 {
 		time.AfterFunc(reportWaitMax<<min(s.sending-1, reportWaitDoubledMax), func() {

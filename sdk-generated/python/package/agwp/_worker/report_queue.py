@@ -24,6 +24,8 @@ _ENTRY_BYTES_MAX = 24 * 1024
 # Doubled for each further request in flight, so that a busy server gets fewer and fuller requests.
 _WAIT_SECONDS = 0.01
 _DOUBLINGS_MAX = 3
+# The report of a last attempt waits only if this many requests are in flight, which lets quick single-attempt jobs share requests.
+_URGENT_REQUESTS_MAX = 2
 
 
 class _Entry:
@@ -90,7 +92,7 @@ class ReportQueue:
                 self._seal(batch)
             elif new:
                 self._open[kind] = new
-            if is_full or submission.claim.is_last_attempt:
+            if is_full or (submission.claim.is_last_attempt and self._in_flight[kind] < _URGENT_REQUESTS_MAX):
                 batch.is_due = True
                 self._may_send.notify_all()
             return new

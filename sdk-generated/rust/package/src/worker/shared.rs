@@ -18,6 +18,8 @@ const ENTRY_BYTES: usize = 384;
 /// Doubled for each further call under way: a server that is slow since it has much to do gets fewer and fuller ones.
 const WAIT_MAX: Duration = Duration::from_millis(10);
 const WAIT_DOUBLED_MAX: u32 = 3;
+/// Lets the reports of quick single-attempt jobs share requests.
+const URGENT_REQUESTS_MAX: u32 = 2;
 
 /// The acceptance of a report, with the job that its `claim_next` claimed, or the error.
 pub(super) type Acknowledgement = Result<Option<Box<Job>>, Error>;
@@ -113,7 +115,7 @@ impl<R: Shareable> SharedCalls<R> {
         Arc::new(Self { client, one_per_call: OnePerCall::new(lease), line: Mutex::new(line) })
     }
 
-    /// Returns `None` if the caller must send the report alone. An `urgent` report starts a request immediately.
+    /// Returns `None` if the caller must send the report alone. An `urgent` report starts a request immediately, unless two are in flight.
     pub(super) async fn send(self: &Arc<Self>, report: &R, urgent: bool) -> Option<Acknowledgement> {
         if self.one_per_call.holds() { None } else { self.add(report.clone(), urgent).await.ok() }
     }
@@ -122,7 +124,7 @@ impl<R: Shareable> SharedCalls<R> {
         let (tell, told) = oneshot::channel();
         let mut line = lock(&self.line);
         line.waiting.push_back((report, tell));
-        let immediately = urgent || line.waiting.len() == REPORTS_PER_REQUEST_MAX;
+        let immediately = (urgent && line.calls_under_way < URGENT_REQUESTS_MAX) || line.waiting.len() == REPORTS_PER_REQUEST_MAX;
         if immediately || line.waiting.len() == 1 {
             let wait = line.calls_under_way.checked_sub(1).filter(|_| !immediately).map(|others| WAIT_MAX * (1 << others.min(WAIT_DOUBLED_MAX)));
             // Even without a wait, the reports of the tasks that are already scheduled join the request.

@@ -8,6 +8,8 @@ const BYTES_PER_CALL_MAX = 768 * 1024;
 /** Doubled for each further call under way: a server that is slow since it has much to do gets fewer and fuller ones. */
 const WAIT_MS_MAX = 10;
 const DOUBLED_MAX = 3;
+/** Lets the reports of quick single-attempt jobs share requests. */
+const URGENT_CALLS_MAX = 2;
 const LEASES_WITHOUT = 2;
 /** Whether a call for many is worth a try. A 1.0.0 server has none; after two leases it may have been upgraded. */
 export class CallsForMany {
@@ -51,7 +53,7 @@ export class SharedCalls {
         return new Promise((resolve, reject) => {
             const mine = { report, traits, resolve, reject };
             this.#waiting.push(mine);
-            if (this.#sending === 0 || traits.isUrgent) {
+            if (this.#sending === 0 || (traits.isUrgent && this.#sending < URGENT_CALLS_MAX)) {
                 this.#begin();
             }
             else if (this.#waiting.length === 1) {

@@ -10,6 +10,8 @@ const BYTES_PER_CALL_MAX = 768 * 1024;
 /** Doubled for each further call under way: a server that is slow since it has much to do gets fewer and fuller ones. */
 const WAIT_MS_MAX = 10;
 const DOUBLED_MAX = 3;
+/** Lets the reports of quick single-attempt jobs share requests. */
+const URGENT_CALLS_MAX = 2;
 const LEASES_WITHOUT = 2;
 
 /** Whether a call for many is worth a try. A 1.0.0 server has none; after two leases it may have been upgraded. */
@@ -34,7 +36,7 @@ export interface ReportTraits {
   /** The approximate size of the report as JSON. */
   readonly bytes: number;
   readonly claimsNext: boolean;
-  /** Whether the report starts a request immediately. */
+  /** Whether the report starts a request immediately, unless `URGENT_CALLS_MAX` are in flight. */
   readonly isUrgent: boolean;
 }
 
@@ -69,7 +71,7 @@ export class SharedCalls<R> {
     return new Promise((resolve, reject) => {
       const mine = { report, traits, resolve, reject };
       this.#waiting.push(mine);
-      if (this.#sending === 0 || traits.isUrgent) {
+      if (this.#sending === 0 || (traits.isUrgent && this.#sending < URGENT_CALLS_MAX)) {
         this.#begin();
       } else if (this.#waiting.length === 1) {
         setTimeout(() => this.#waiting[0] === mine && this.#begin(), WAIT_MS_MAX << Math.min(this.#sending - 1, DOUBLED_MAX));

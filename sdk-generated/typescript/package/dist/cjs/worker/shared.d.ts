@@ -16,7 +16,7 @@ export interface ReportTraits {
     /** The approximate size of the report as JSON. */
     readonly bytes: number;
     readonly claimsNext: boolean;
-    /** Whether the report starts a request immediately. */
+    /** Whether the report starts a request immediately, unless `URGENT_CALLS_MAX` are in flight. */
     readonly isUrgent: boolean;
 }
 /**

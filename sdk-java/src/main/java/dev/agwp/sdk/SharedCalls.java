@@ -14,7 +14,7 @@ import java.util.function.Function;
 /**
  * Sends reports of one kind, those that wait at the same moment in one call (ADR-0030). One that finds none under way is sent at once;
  * those that come meanwhile go together when it is answered, or after 10 to 80 ms: none waits for the lost answer to another. The report of
- * a last attempt never waits.
+ * a last attempt waits only behind two calls.
  *
  * @param <R> a report with the id of its job
  */
@@ -27,6 +27,8 @@ final class SharedCalls<R> {
   /** Doubled for each further call under way: a server that is slow since it has much to do gets fewer and fuller ones. */
   private static final long WAIT_MS_MAX = 10;
   private static final int DOUBLED_MAX = 3;
+  /** Lets the reports of quick single-attempt jobs share calls. */
+  private static final int URGENT_CALLS_MAX = 2;
   private static final String UNAVAILABLE = "unavailable";
 
   private final Function<R, Job> one;
@@ -56,7 +58,7 @@ final class SharedCalls<R> {
    * Adds a report to the next call without waiting. The future's value is null if the report was not sent and must be sent alone.
    *
    * @param bytes the approximate size of the report's variable parts
-   * @param urgent whether the call starts immediately, even while others are in flight
+   * @param urgent whether the call starts immediately, even while another is in flight
    */
   CompletableFuture<JobResult> submit(R report, int bytes, boolean claimsNext, boolean urgent) {
     if (!callsForMany.areTried()) {
@@ -69,7 +71,7 @@ final class SharedCalls<R> {
 
   private synchronized void add(Waiting<R> mine, boolean urgent) {
     waiting.add(mine);
-    if (sending == 0 || urgent) {
+    if (sending == 0 || (urgent && sending < URGENT_CALLS_MAX)) {
       begin();
     } else if (waiting.size() == 1) {
       long waitMs = WAIT_MS_MAX << Math.min(sending - 1, DOUBLED_MAX);

@@ -4,7 +4,7 @@ package dev.agwp.bench.product;
 public enum WorkerOptions {
   DEFAULTS("defaults"),
   ATTESTED("with attestation"),
-  /** Such jobs are never claimed ahead, and their results are sent immediately. */
+  /** Such jobs are never claimed ahead, and their results keep their slots. */
   SINGLE_ATTEMPT("jobs with one attempt");
 
   private final String label;
