@@ -30,7 +30,17 @@ final class Delivery {
   private final Map<String, List<OutboxRow>> waiting = new LinkedHashMap<>();
   private final Map<OutboxRow, String> superseding = new LinkedHashMap<>();
 
-  private record Entry(OutboxRow row, ObjectNode request) {}
+  /** {@code name} is JSON as the row spells it, or empty. */
+  private record Entry(OutboxRow row, ObjectNode request, String name, boolean hasAfter) {
+    Entry(OutboxRow row, ObjectNode request) {
+      this(row, request, request.hasNonNull("name") ? request.path("name").toString() : "", request.hasNonNull("after"));
+    }
+
+    /** In a batch, names must be unique and {@code after} can refer to them, but a row must not depend on how the relay groups rows. */
+    boolean conflictsWith(Entry other) {
+      return (!name.isEmpty() && (other.hasAfter || name.equals(other.name))) || (hasAfter && !other.name.isEmpty());
+    }
+  }
 
   /**
    * @param sequences of the rows that have one
@@ -84,17 +94,12 @@ final class Delivery {
         }
         continue;
       }
-      // Names refer to other jobs of a batch, and a row must not depend on how the relay groups rows.
-      boolean alone = job.request().has("name") || job.request().has("after");
       bytes += row.bytes();
-      if (alone || bytes > MAX_BATCH_BYTES) {
+      if (bytes > MAX_BATCH_BYTES || batch.stream().anyMatch(job::conflictsWith)) {
         flush(batch);
         bytes = row.bytes();
       }
       batch.add(job);
-      if (alone) {
-        flush(batch);
-      }
     }
     flush(batch);
   }

@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -42,6 +43,23 @@ final class RelayTest {
       assertThat(database.rows("select options->'submission'->>'request_id' from job_definition order by seq")).isEqualTo(ids);
       assertThat(database.rows("select payload from job_definition order by seq")).containsExactly("{}", "{}", payload, "{}");
       assertThat(application.number("select count(*) from agwp_outbox")).isZero();
+    }
+  }
+
+  @Test
+  void named_rows_share_a_request_but_cannot_refer_to_each_other() throws Exception {
+    try (TestDatabase database = TestDatabase.sqlite(); TestDatabase application = Outboxes.ofSameKindAs(database);
+        Gateway gateway = new Gateway(database.serve())) {
+      List<String> calls = new CopyOnWriteArrayList<>();
+      gateway.answers(call -> !calls.add(call), 200, "");
+      Outboxes.insert(application, Stream.of("\"name\": \"a\"", "\"name\": \"b\"", "\"name\": \"a\"", "\"name\": \"c\"", "\"after\": [\"c\"]",
+          "\"name\": \"d\"", "\"after\": [\"e\"]", "\"name\": \"e\"").map(field -> "{\"queue\": \"q\", " + field + "}").toArray(String[]::new));
+
+      AgwpCommand.here("relay", "--once", "--source", application.url(), "--server", gateway.uri().toString());
+
+      assertThat(calls).filteredOn(call -> call.startsWith("POST /v1/jobs/batch ")).hasSize(2);
+      assertThat(database.number("select count(*) from job")).isEqualTo(6);
+      assertThat(application.rows("select error from agwp_outbox")).hasSize(2).allMatch(error -> error.contains("after"));
     }
   }
 
