@@ -125,7 +125,8 @@ final class Input {
 
   List<Change> changesTo(Input newer, Policy policy) {
     try {
-      return ContractDiff.between(contract, newer.contract, policy);
+      // For its larger stack.
+      return Background.start(() -> ContractDiff.between(contract, newer.contract, policy)).get();
     } catch (StackOverflowError tooDeep) {
       throw new IllegalArgumentException("the documents are nested too deeply to compare", tooDeep);
     }

@@ -7,12 +7,15 @@ import java.util.function.Supplier;
  * there is none, and then never ends.
  */
 public final class Background<T> {
+  /** A comparison recurses along references, so its depth grows with the number of linked schemas. Unused stack needs no memory. */
+  private static final long STACK_BYTES = 256L << 20;
+
   private final Thread thread;
   private T result;
   private Throwable failure;
 
   private Background(Supplier<T> work) {
-    thread = new Thread(() -> result = work.get(), "contract-diff");
+    thread = new Thread(null, () -> result = work.get(), "contract-diff", STACK_BYTES);
     thread.setDaemon(true);
     thread.setUncaughtExceptionHandler((ended, thrown) -> failure = thrown);
   }

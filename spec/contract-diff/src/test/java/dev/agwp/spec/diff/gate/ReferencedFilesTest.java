@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +55,22 @@ final class ReferencedFilesTest {
 
     assertThat(run.status()).as(run.errors()).isZero();
     assertThat(run.output()).contains("Deprecated");
+  }
+
+  @Test
+  void a_change_at_the_end_of_a_long_chain_of_schemas_is_reported() throws IOException {
+    String chain = IntStream.range(0, 2_000).mapToObj(i -> "S%d: {type: object, properties: {next: {$ref: '#/S%d'}}}\n".formatted(i, i + 1))
+        .collect(Collectors.joining());
+    for (String version : new String[] {"old", "new"}) {
+      document(version, RETURNS_NODE.formatted("chain.yaml#/S0"));
+      String added = version.equals("new") ? "weight: {type: integer}," : "";
+      write(version + "/chain.yaml", chain + "S2000: {type: object, properties: {" + added + " id: {type: string}}}");
+    }
+
+    Run run = compare();
+
+    assertThat(run.status()).as(run.errors()).isZero();
+    assertThat(run.output()).contains("weight");
   }
 
   @Test
