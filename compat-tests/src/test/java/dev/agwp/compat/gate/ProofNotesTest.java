@@ -47,6 +47,27 @@ final class ProofNotesTest {
   }
 
   @Test
+  void history_is_read_in_batches_and_each_commit_is_judged_by_its_own_note() {
+    String audit = "agwp verify --notes HEAD~40..HEAD --key ../worker.pub --allow-unsandboxed";
+    site.shell("""
+        for i in $(seq 40); do git commit -q --allow-empty -m "Change $i"; done
+        agwp gate --commit HEAD~5 --notes
+        for commit in HEAD~4 HEAD~20; do git notes --ref agwp copy HEAD~5 $commit; done
+        git notes --ref agwp show HEAD~5 | sed -E 's/("sig":")......../\\1AAAAAAAA/' | git notes --ref agwp add -F - HEAD~3
+        """);
+
+    String report = site.expect(1, "GIT_TRACE=$PWD/../trace " + audit);
+
+    assertThat(report).contains("proven    Change 35", "Change 34 (no statements)", "no proof for 39 of 40 commits")
+        .containsPattern("Change 20 .*scan: commit is").containsPattern("Change 36 .*scan: commit is")
+        .containsPattern("Change 37 .*no valid signature");
+    assertThat(site.shell("grep 'built-in: git' ../trace").lines()).hasSizeLessThan(15);
+
+    site.shell("rm -f .git/objects/$(git notes --ref agwp list HEAD~3 | sed 's|..|&/|')");
+    assertThat(site.expect(2, audit)).contains("Cannot read the note of");
+  }
+
+  @Test
   void timeout_ends_a_stalled_push_and_a_later_failure_overrides_the_pass() {
     String verify = "agwp verify --notes HEAD --key ../worker.pub --allow-unsandboxed";
     site.shell("git config remote.origin.receivepack 'sleep 100; git-receive-pack' && agwp gate");

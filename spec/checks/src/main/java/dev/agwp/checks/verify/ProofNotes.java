@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.attestation.AttestationDocument;
 import dev.agwp.attestation.MalformedAttestation;
 import dev.agwp.checks.git.Git;
+import dev.agwp.checks.git.GitBlob;
 import dev.agwp.checks.git.GitCommit;
 import dev.agwp.checks.git.GitRemote;
 import dev.agwp.checks.git.TemporaryRef;
@@ -23,6 +24,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The statements of commits in git notes. A note is an in-toto bundle: one envelope per line, sorted, so that notes merge with cat_sort_uniq. */
 public final class ProofNotes {
@@ -51,8 +53,27 @@ public final class ProofNotes {
 
   /** Returns the lines of a commit's notes. */
   public List<String> lines(GitCommit commit) {
-    return blobs.getOrDefault(commit.id(), Set.of()).stream().flatMap(blob -> Git.run("cat-file", "blob", blob).orThrow("read a note").lines())
-        .filter(line -> !line.isBlank()).distinct().toList();
+    return lines(List.of(commit)).get(0);
+  }
+
+  /** Returns the lines of each commit's notes, which one git process reads. */
+  public List<List<String>> lines(List<GitCommit> commits) {
+    Map<String, GitBlob> notes = GitBlob.read(commits.stream().flatMap(this::blobsOf).toList());
+    return commits.stream()
+        .map(commit -> blobsOf(commit).flatMap(id -> text(commit, id, notes).lines()).filter(line -> !line.isBlank()).distinct().toList()).toList();
+  }
+
+  private Stream<String> blobsOf(GitCommit commit) {
+    return blobs.getOrDefault(commit.id(), Set.of()).stream();
+  }
+
+  /** An unreadable note must not count as an empty one, because it may have a newer failure. */
+  private static String text(GitCommit commit, String id, Map<String, GitBlob> notes) {
+    GitBlob note = notes.get(id);
+    if (note == null) {
+      throw new InvalidInputException("Cannot read the note of " + commit.abbreviated() + ": this clone has no blob " + id + ".");
+    }
+    return new String(note.content(), UTF_8);
   }
 
   /** Returns the signed attestations as lines of a note. */

@@ -29,6 +29,8 @@ public final class Verifier {
   private final Map<String, List<VerificationKey>> unsandboxedKeys;
   private final Optional<Duration> reuseWithin;
   private final Instant now;
+  /** By line. A reused result recurs in the notes of consecutive commits, and its signature is checked once. */
+  private Map<String, Candidate> previousNote = Map.of();
 
   /**
    * An attestation that may prove a check.
@@ -83,13 +85,19 @@ public final class Verifier {
   /** Reads the lines of a note. Like every reader of an in-toto bundle, it ignores lines that it does not understand. */
   public List<Candidate> read(List<String> lines) {
     List<Candidate> candidates = new ArrayList<>();
+    Map<String, Candidate> note = new HashMap<>();
     for (int i = 0; i < lines.size(); i++) {
       try {
-        candidates.add(read("line " + (i + 1), lines.get(i).getBytes(UTF_8)));
+        String name = "line " + (i + 1);
+        Candidate known = previousNote.get(lines.get(i));
+        Candidate candidate = known == null ? read(name, lines.get(i).getBytes(UTF_8)) : new Candidate(name, known.statement(), known.signer());
+        candidates.add(candidate);
+        note.put(lines.get(i), candidate);
       } catch (MalformedAttestation otherContent) {
         // Another tool may share the note.
       }
     }
+    previousNote = note;
     return candidates;
   }
 
