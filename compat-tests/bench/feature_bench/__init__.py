@@ -1,0 +1,1 @@
+"""The rows of the feature benchmark, by interface. The script `features` runs them."""
