@@ -84,18 +84,18 @@ final class ClaimAheadTest {
   }
 
   @EveryDatabase
-  void no_job_of_another_queue_is_claimed_ahead_of_one_that_must_start_immediately(TestDatabase database) {
+  void several_queues_are_claimed_ahead_in_one_order(TestDatabase database) {
     Api api = database.serve();
-    List<String> first = enqueue(api, "other", 1);
-    api.aQueuedJob();
-    api.aQueuedJob();
-    api.aQueuedJob();
+    List<String> before = enqueue(api, "other", 15);
     String urgent = api.aQueuedJob("\"max_attempts\": 1");
-    enqueue(api, "other", 5);
+    List<String> after = enqueue(api, "other", 5);
+    String both = "q\", \"other";
 
-    assertThat(claim(api, "q\", \"other", ONE_AND_TEN)).hasSizeGreaterThan(1).startsWith(first.get(0)).doesNotContain(urgent);
-    assertThat(claim(api, "q\", \"other", ONLY_AHEAD)).doesNotContain(urgent);
-    assertThat(api.get("/v1/queues/other").ok().at("/depth/claimed").asInt()).isEqualTo(1);
+    assertThat(claim(api, both, ONE_AND_TEN)).isEqualTo(before.subList(0, 11));
+    assertThat(claim(api, both, ONE_AND_TEN)).isEqualTo(before.subList(11, 15));
+    assertThat(claim(api, both, ONLY_AHEAD)).isEmpty();
+    assertThat(claim(api, both, ONE_AND_TEN)).containsExactly(urgent);
+    assertThat(claim(api, both, ONLY_AHEAD)).isEqualTo(after);
   }
 
   @EveryDatabase

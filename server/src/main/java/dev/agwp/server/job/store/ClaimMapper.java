@@ -25,7 +25,7 @@ public interface ClaimMapper {
   List<JobRow> claim(
       @Param("queue") String queue, @Param("rows") List<Claiming> requests, @Param("maxJobs") int maxJobs, @Param("jobsMax") int jobsMax);
 
-  /** Returns the fewest jobs that precede one that must not wait in any of the queues, or null if each queue's first {@code jobsMax} may wait. */
+  /** Returns how many jobs precede the first one that must not wait, in claim order, or null if the first {@code jobsMax} may all wait. */
   @Nullable
   Integer countJobsThatMayWait(@Param("queues") List<String> queues, @Param("jobsMax") int jobsMax);
 

@@ -36,21 +36,22 @@
         and <include refid="dev.agwp.server.job.store.JobMapper.options"/>->'submission'->>'start_by' is not null)
   </sql>
 
-  <!-- Locks nothing, and stops reading a queue at the first job that must not wait. -->
+  <!-- Locks nothing. PostgreSQL merges the queues' index scans, and stops reading at the first job that must not wait. -->
   <select id="countJobsThatMayWait" resultType="java.lang.Integer">
-    select cast(min(position) - 1 as integer)
-      from (<foreach collection="queues" item="queue" separator=" union all ">
-              select (select position
-                        from (select row_number() over (order by priority desc, run_at, seq rows unbounded preceding) as position,
-                                     <include refid="must_not_wait"/> as stops
+    select cast(position - 1 as integer)
+      from (select row_number() over (order by priority desc, run_at, seq rows unbounded preceding) as position, stops
+              from (<foreach collection="queues" item="queue" separator=" union all ">
+                      select priority, run_at, seq, stops
+                        from (select priority, run_at, seq, <include refid="must_not_wait"/> as stops
                                 from job
                                where <include refid="is_of_open_queue"/>
                                  and claimable
                                order by priority desc, run_at, seq
-                               limit cast(#{jobsMax} as bigint)) as head
-                       where stops
-                       limit 1) as position
-            </foreach>) as first_stops
+                               limit cast(#{jobsMax} as bigint)) as of_one_queue
+                    </foreach>) as of_all_queues
+             limit cast(#{jobsMax} as bigint)) as head
+     where stops
+     limit 1
   </select>
 
   <!--
