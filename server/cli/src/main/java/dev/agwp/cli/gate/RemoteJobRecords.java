@@ -4,19 +4,28 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.attestation.AttestationDocument;
 import dev.agwp.checks.decision.JobRecords;
 import dev.agwp.checks.verify.CheckStatement;
+import dev.agwp.cli.client.CallFailed;
 import dev.agwp.cli.client.Server;
 import dev.agwp.cli.jobs.JobsAttestation;
 import dev.agwp.sdk.AgwpException;
 import dev.agwp.sdk.Queries.GetJobLogQuery;
+import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.model.JobError;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /** Reads attestations and the errors of attempts from a server, each once, because neither changes. */
 final class RemoteJobRecords implements JobRecords {
   /** The highest offset that a log can have. A response from there has the attempt's error and no output. */
   private static final long END_OF_LOG = 1L << 50;
+  private static final int CONCURRENT_DOWNLOADS = 4;
 
   private final Server server;
   private final Map<String, Optional<byte[]>> attestations = new HashMap<>();
@@ -25,6 +34,25 @@ final class RemoteJobRecords implements JobRecords {
 
   RemoteJobRecords(Server server) {
     this.server = server;
+  }
+
+  /** Downloads the attestations of the jobs concurrently, because each takes a round trip. Throws the first failure. */
+  void prefetch(List<Job> jobs) {
+    ExecutorService pool = Executors.newFixedThreadPool(CONCURRENT_DOWNLOADS);
+    try {
+      Map<String, Future<Optional<byte[]>>> downloads = new LinkedHashMap<>();
+      jobs.stream().filter(job -> !attestations.containsKey(job.getJobId())).forEach(job -> downloads.put(job.getJobId(),
+          pool.submit(() -> JobsAttestation.download(server.api(), job.getJobId(), job.getAttestationDigest()))));
+      for (Map.Entry<String, Future<Optional<byte[]>>> download : downloads.entrySet()) {
+        attestations.put(download.getKey(), download.getValue().get());
+      }
+    } catch (ExecutionException failed) {
+      throw failed.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(failed);
+    } catch (InterruptedException stopped) {
+      throw CallFailed.withoutAnswer("Interrupted.");
+    } finally {
+      pool.shutdownNow();
+    }
   }
 
   Optional<byte[]> attestation(JsonNode job) {

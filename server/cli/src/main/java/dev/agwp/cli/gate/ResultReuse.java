@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.checks.decision.CheckState;
 import dev.agwp.checks.decision.GateDefinition;
 import dev.agwp.checks.decision.GateEvaluation;
-import dev.agwp.checks.decision.JobRecords;
 import dev.agwp.checks.file.Check;
 import dev.agwp.checks.verify.CheckStatement;
 import dev.agwp.cli.client.Json;
@@ -39,17 +38,18 @@ final class ResultReuse {
 
   private final Server server;
   private final GateDefinition gate;
-  private final JobRecords records;
+  private final RemoteJobRecords records;
   private final Optional<Duration> maxAge;
   private final boolean unsandboxed;
   private final Optional<String> requiredLabel;
   // All keyed by the name of the check.
   private final Map<String, ReusableResult> results = new HashMap<>();
+  private final Map<String, JsonNode> jobTrees = new HashMap<>();
   private final Map<String, String> misses = new HashMap<>();
   private final Map<String, Inputs> notFound = new HashMap<>();
 
   /** Creates a finder that accepts only jobs with the required label, if there is one. */
-  ResultReuse(Server server, GateDefinition gate, JobRecords records, Optional<Duration> maxAge, boolean unsandboxed,
+  ResultReuse(Server server, GateDefinition gate, RemoteJobRecords records, Optional<Duration> maxAge, boolean unsandboxed,
       Optional<String> requiredLabel) {
     this.server = server;
     this.gate = gate;
@@ -65,7 +65,7 @@ final class ResultReuse {
   }
 
   Map<String, JsonNode> jobTrees() {
-    return results.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, result -> Json.tree(result.getValue().getJob())));
+    return jobTrees;
   }
 
   /** Returns the check's inputs if the server had no result for them. */
@@ -115,11 +115,13 @@ final class ResultReuse {
 
   void exclude(Check check, String reason) {
     results.remove(check.name());
+    jobTrees.remove(check.name());
     misses.put(check.name(), reason);
   }
 
   void forget() {
     results.clear();
+    jobTrees.clear();
     misses.clear();
     notFound.clear();
   }
@@ -136,6 +138,7 @@ final class ResultReuse {
     }
     List<Inputs> queries = candidates.stream().flatMap(check -> inputs(check, evaluation).stream()).toList();
     Map<String, ReusableResult> found = find(queries, maxAge.orElseThrow(), false);
+    records.prefetch(found.values().stream().map(ReusableResult::getJob).toList());
     Function<String, List<String>> toolchains = toolchains();
     for (Inputs query : queries) {
       Check check = query.check();
@@ -144,8 +147,11 @@ final class ResultReuse {
         notFound.put(check.name(), query);
         exclude(check, "no signed pass of the last " + DisplayText.length(maxAge.orElseThrow()) + " has these inputs");
       } else {
-        rejection(check, result.getJob(), evaluation, toolchains)
-            .ifPresentOrElse(reason -> exclude(check, reason), () -> results.put(check.name(), result));
+        JsonNode tree = Json.tree(result.getJob());
+        rejection(check, result.getJob(), tree, evaluation, toolchains).ifPresentOrElse(reason -> exclude(check, reason), () -> {
+          results.put(check.name(), result);
+          jobTrees.put(check.name(), tree);
+        });
       }
     }
     return true;
@@ -173,11 +179,10 @@ final class ResultReuse {
         .collect(Collectors.toMap(ReusableResult::getInputDigest, Function.identity()));
   }
 
-  private Optional<String> rejection(Check check, Job job, GateEvaluation evaluation, Function<String, List<String>> toolchains) {
+  private Optional<String> rejection(Check check, Job job, JsonNode tree, GateEvaluation evaluation, Function<String, List<String>> toolchains) {
     if (!requiredLabel.stream().allMatch(requireNonNullElse(job.getLabels(), List.<String>of())::contains)) {
       return Optional.of("its last pass ran with another sandbox or other worker options");
     }
-    JsonNode tree = Json.tree(job);
     return evaluation.judge(check, tree, records).map(problem -> "its last run passed, but " + DisplayText.printable(problem)).or(() -> {
       List<String> current = toolchains.apply(check.queue());
       return current.contains(records.statement(tree).orElseThrow().toolchain()) ? Optional.empty()

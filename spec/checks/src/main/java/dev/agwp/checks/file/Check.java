@@ -12,20 +12,24 @@ import java.util.List;
  *
  * @param fields the fields of its EnqueueJobRequest that the file sets or implies
  * @param optional whether the gate can pass without it
+ * @param files the files of a {@code run} check, read once from the payload. A check of another kind or an unknown version has none.
  */
-public record Check(String name, ObjectNode fields, boolean optional) {
-  /** Returns whether this is a {@code run} check, whose statement must say how it ran. */
-  public boolean isRun() {
-    return RunSpec.isIn(payload());
+public record Check(String name, ObjectNode fields, boolean optional, RunSpec.Files files) {
+  public Check(String name, ObjectNode fields, boolean optional) {
+    this(name, fields, optional, filesIn(payload(fields)));
   }
 
-  /** Returns the files of a {@code run} check. A check of another kind or an unknown version has none. */
-  public RunSpec.Files files() {
+  private static RunSpec.Files filesIn(JsonNode payload) {
     try {
-      return isRun() ? RunSpec.of(payload()).files() : RunSpec.Files.NONE;
+      return RunSpec.isIn(payload) ? RunSpec.of(payload).files() : RunSpec.Files.NONE;
     } catch (IllegalArgumentException unknownVersion) {
       return RunSpec.Files.NONE;
     }
+  }
+
+  /** Returns whether this is a {@code run} check, whose statement must say how it ran. */
+  public boolean isRun() {
+    return RunSpec.isIn(payload());
   }
 
   /** Returns whether the result for another commit can stand for this check. */

@@ -17,7 +17,7 @@ public final class GitTree {
   private static final String CHECKS_FILE = "checks.yaml";
   private static final byte[] SUBMODULE_MODE = "160000 ".getBytes(UTF_8);
 
-  private final List<Entry> entries;
+  private final List<Section> sections;
 
   /**
    * One entry.
@@ -28,8 +28,18 @@ public final class GitTree {
   @SuppressWarnings("ArrayRecordComponent") // Entries are not compared.
   public record Entry(String path, byte[] record) {}
 
+  /** Consecutive entries of one directory. */
+  private record Section(String directory, List<Entry> entries) {}
+
   private GitTree(List<Entry> entries) {
-    this.entries = entries;
+    sections = new ArrayList<>();
+    for (Entry entry : entries) {
+      String directory = parent(entry.path);
+      if (sections.isEmpty() || !sections.get(sections.size() - 1).directory.equals(directory)) {
+        sections.add(new Section(directory, new ArrayList<>()));
+      }
+      sections.get(sections.size() - 1).entries.add(entry);
+    }
   }
 
   public static GitTree parse(byte[] listing) {
@@ -57,7 +67,7 @@ public final class GitTree {
     List<String> included = inputs.stream().filter(input -> !input.startsWith("!")).toList();
     PathPatterns excluded = new PathPatterns(inputs.stream().filter(input -> input.startsWith("!")).map(input -> input.substring(1)).toList());
     PathPatterns patterns = new PathPatterns(included.isEmpty() ? List.of("**") : included);
-    List<Entry> candidates = entries.stream().filter(entry -> !excluded.matches(entry.path)).toList();
+    List<Entry> candidates = near(patterns).stream().filter(entry -> !excluded.matches(entry.path)).toList();
     Set<String> matches = new HashSet<>();
     Set<String> parents = new HashSet<>();
     for (Entry entry : candidates) {
@@ -81,7 +91,18 @@ public final class GitTree {
   /** Returns only the entries that match the patterns, in git's order. */
   List<Entry> matching(List<String> inputs) {
     PathPatterns patterns = new PathPatterns(inputs);
-    return entries.stream().filter(entry -> patterns.matches(entry.path)).toList();
+    return near(patterns).stream().filter(entry -> patterns.matches(entry.path)).toList();
+  }
+
+  /** Skips the directories that cannot contain a match at any depth, so that a check does not examine the files of all other checks. */
+  private List<Entry> near(PathPatterns patterns) {
+    List<Entry> near = new ArrayList<>();
+    for (Section section : sections) {
+      if (section.directory.isEmpty() || patterns.mayMatchBelow(section.directory)) {
+        near.addAll(section.entries);
+      }
+    }
+    return near;
   }
 
   /** The root is the empty string, and its own parent. */

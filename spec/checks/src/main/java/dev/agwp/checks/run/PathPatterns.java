@@ -11,6 +11,9 @@ import java.util.regex.Pattern;
  * name, and a name of two stars matches any number of directories.
  */
 public final class PathPatterns {
+  private static final Pattern TOKEN = Pattern.compile("(?<=^|/)\\*\\*/|[*?]|[^*?]+");
+  private static final Pattern FROM_FIRST_WILDCARD = Pattern.compile("[*?].*");
+
   private final List<Entry> entries;
 
   /** @param prefix the text before the first wildcard, which rules out most paths quickly */
@@ -42,14 +45,13 @@ public final class PathPatterns {
   }
 
   private static Entry compile(String pattern) {
-    String regex =
-        Pattern.compile("(?<=^|/)\\*\\*/|[*?]|[^*?]+").matcher(pattern).replaceAll(token -> Matcher.quoteReplacement(switch (token.group()) {
-          case "**/" -> "(?:.*/)?";
-          case "*" -> "[^/]*";
-          case "?" -> "[^/]";
-          default -> Pattern.quote(token.group());
-        }));
-    return new Entry(pattern, pattern.replaceFirst("[*?].*", ""), Pattern.compile(regex + "(?:/.*)?", Pattern.DOTALL));
+    String regex = TOKEN.matcher(pattern).replaceAll(token -> Matcher.quoteReplacement(switch (token.group()) {
+      case "**/" -> "(?:.*/)?";
+      case "*" -> "[^/]*";
+      case "?" -> "[^/]";
+      default -> Pattern.quote(token.group());
+    }));
+    return new Entry(pattern, FROM_FIRST_WILDCARD.matcher(pattern).replaceFirst(""), Pattern.compile(regex + "(?:/.*)?", Pattern.DOTALL));
   }
 
   public boolean matches(String path) {
@@ -63,7 +65,12 @@ public final class PathPatterns {
 
   /** Returns whether a path in this directory can match. */
   public boolean mayMatchBelow(String directory) {
-    return entries.stream().anyMatch(entry -> entry.prefix.startsWith(directory + "/") || directory.startsWith(entry.prefix));
+    for (Entry entry : entries) {
+      if (directory.startsWith(entry.prefix) || (entry.prefix.startsWith(directory) && entry.prefix.startsWith("/", directory.length()))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns the patterns that match none of the paths. */
