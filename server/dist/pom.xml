@@ -76,7 +76,9 @@
                 <command name="contract-diff" module="spec/contract-diff"/>
                 <fixcrlf srcdir="${dist.directory}/bin" includes="*.cmd" eol="crlf"/>
                 <chmod dir="${dist.directory}/bin" includes="*" perm="755"/>
-                <copy file="${project.basedir}/src/lib/train.sh" todir="${dist.directory}/lib"/>
+                <copy todir="${dist.directory}/lib">
+                  <fileset dir="${project.basedir}/src/lib"/>
+                </copy>
                 <copy file="${project.basedir}/README.md" todir="${dist.directory}"/>
                 <copy file="${project.basedir}/../../LICENSE" todir="${dist.directory}"/>
                 <java sourcefile="${project.basedir}/src/build/WriteCompletions.java" fork="true" failonerror="true">
@@ -86,11 +88,10 @@
                   <jvmarg value="-XX:TieredStopAtLevel=1"/>
                   <arg value="${dist.directory}/completions"/>
                 </java>
-                <!-- The server also starts without a class-data archive, so a JVM that cannot record one does not fail the build. -->
-                <exec executable="${dist.directory}/bin/agwp-server" osfamily="unix" output="${project.build.directory}/training.log">
+                <!-- The commands also start without class-data archives, so a JVM that cannot write them does not fail the build. -->
+                <exec executable="sh" osfamily="unix" output="${project.build.directory}/training.log">
                   <env key="JAVA_HOME" value="${java.home}"/>
-                  <env key="JAVA_OPTS" value="-XX:TieredStopAtLevel=1"/>
-                  <arg value="train"/>
+                  <arg value="${dist.directory}/lib/train.sh"/>
                 </exec>
               </target>
             </configuration>

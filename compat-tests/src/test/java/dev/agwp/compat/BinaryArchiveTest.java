@@ -100,24 +100,21 @@ final class BinaryArchiveTest {
     assertCannotStart(Map.of("JAVA_HOME", directory.toString()), "is version 16.0.2");
   }
 
-  @Test
-  void java_opts_reach_the_jvm_and_the_built_launcher_uses_its_class_data_archive() {
-    String output = run(Map.of("JAVA_OPTS", "-Xmx256m -Xlog:class+load"), BUILT.resolve("bin/agwp-server").toString(), "--version").orThrow();
-
-    assertThat(output.lines().filter(line -> line.contains(" dev.agwp.app.Main source:"))).singleElement().asString().contains("shared objects");
+  @ParameterizedTest
+  @FieldSource("COMMANDS")
+  void java_opts_reach_the_jvm_and_the_built_launcher_uses_its_class_data_archive(String name) {
+    assertThat(run(Map.of("JAVA_OPTS", "-Xmx256m -Xlog:class+load"), BUILT.resolve("bin/" + name).toString(), "--version").orThrow())
+        .contains(" picocli.CommandLine source: shared objects file");
   }
 
   @Test
-  void training_script_writes_class_data_archives_that_the_launchers_use() throws IOException {
+  void train_command_writes_a_class_data_archive_that_the_launcher_uses() throws IOException {
     // Java 17 does not archive the classes of a jar whose path contains a space.
-    Path bin = BinaryArchive.unpack(directory.resolve("copy")).resolve("bin");
+    String server = BinaryArchive.unpack(directory.resolve("copy")).resolve("bin/agwp-server").toString();
 
-    run(Map.of(), "/bin/sh", bin.resolveSibling("lib/train.sh").toString()).orThrow();
+    run(Map.of(), server, "train").orThrow();
 
-    for (String name : List.of("agwp", "contract-diff")) {
-      assertThat(run(Map.of("JAVA_OPTS", "-Xlog:class+load"), bin.resolve(name).toString(), "--version").orThrow())
-          .contains(" picocli.CommandLine source: shared objects file");
-    }
+    assertThat(run(Map.of("JAVA_OPTS", "-Xlog:class+load"), server, "--version").orThrow()).contains(" dev.agwp.app.Main source: shared objects");
   }
 
   @Test
@@ -221,6 +218,8 @@ final class BinaryArchiveTest {
     command.environment().keySet().removeIf(name -> name.startsWith("AGWP_"));
     command.environment().put("JAVA_HOME", System.getProperty("java.home"));
     command.environment().put("JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+    // Without a cache, no launcher trains in the background.
+    command.environment().put("XDG_CACHE_HOME", "/dev/null");
     command.environment().putAll(environment);
     return command;
   }

@@ -109,7 +109,8 @@ final class LinuxArchiveTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"agwp, dev.agwp.cli.Agwp", "contract-diff, dev.agwp.spec.diff.gate.ContractDiffCommand"})
+  @CsvSource({"agwp, dev.agwp.cli.Agwp", "ag-worker, dev.agwp.sdk.worker.AgWorker", "ag-lease, dev.agwp.sdk.worker.AgLease",
+      "contract-diff, dev.agwp.spec.diff.gate.ContractDiffCommand"})
   void class_data_archive_is_used_after_unpacking(String name, String mainClass) {
     assertThat(shell("JAVA_OPTS=-Xlog:class+load " + name + " --version").orThrow())
         .contains(" " + mainClass + " source: shared objects file", " picocli.CommandLine source: shared objects file");
@@ -182,7 +183,7 @@ final class LinuxArchiveTest {
   private Finished shell(String script) {
     ProcessBuilder shell = new ProcessBuilder("bash", "-ec", script).directory(directory.toFile());
     shell.environment().clear();
-    shell.environment().putAll(Map.of("PATH", path, "HOME", directory.toString(), "LANG", "C.UTF-8"));
+    shell.environment().putAll(Map.of("PATH", path, "HOME", directory.toString(), "LANG", "C.UTF-8", "XDG_CACHE_HOME", "/dev/null"));
     return Command.run(shell);
   }
 }

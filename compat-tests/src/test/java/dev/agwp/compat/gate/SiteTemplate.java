@@ -30,7 +30,7 @@ final class SiteTemplate {
     }
     ProcessBuilder setup = new ProcessBuilder(List.of("bash", "-ec", """
         PATH=$PWD/agwp/bin:$PATH
-        agwp-server train
+        sh agwp/lib/train.sh
         umask 077 && mkdir -p data/keys && cd data
         openssl genpkey -algorithm ed25519 -out keys/worker.pem && openssl pkey -in keys/worker.pem -pubout -out worker.pub
         agwp-server key add --db jdbc:sqlite:agwp.db --principal ci --public-key worker.pub
