@@ -114,8 +114,13 @@ public final class Server {
 
   /** Sleeps, and returns false if the thread is interrupted. */
   public static boolean pause(long seconds) {
+    return pauseMillis(TimeUnit.SECONDS.toMillis(seconds));
+  }
+
+  /** As {@link #pause}. */
+  public static boolean pauseMillis(long millis) {
     try {
-      TimeUnit.SECONDS.sleep(seconds);
+      Thread.sleep(millis);
       return true;
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

@@ -15,6 +15,9 @@ import picocli.CommandLine.Option;
 /** A command that changes all jobs that match its filters. Without {@code --yes}, it only counts them. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields.
 abstract class BulkCommand extends RemoteCommand {
+  private static final long FIRST_POLL_MS = 50;
+  private static final long MAX_POLL_MS = 1_000;
+
   static final String FILTERS = "--queue, --type, --state, --label, --commit, --worker, --error, --text, --older, --newer";
 
   @Mixin
@@ -74,7 +77,7 @@ abstract class BulkCommand extends RemoteCommand {
     carryOut(started.getJobChangeId());
     JobChange change = started;
     try (ProgressLine progress = ProgressLine.on(err(), "jobs")) {
-      while (change.getFinishedAt() == null && Server.pause(1)) {
+      for (long ms = FIRST_POLL_MS; change.getFinishedAt() == null && Server.pauseMillis(ms); ms = Math.min(2 * ms, MAX_POLL_MS)) {
         change = retries.api(server).getJobChange(change.getJobChangeId());
         progress.at(change.getFound(), Math.max(expected, change.getFound()));
       }
