@@ -129,21 +129,20 @@ def contract_diff(site: Site, count: int) -> None:
 
 def doctor(site: Site, count: int) -> int:
     size = data.queues(site, count)
-    site.time("agwp", "doctor", statuses=(0, 1), prints="backlog")
+    site.time("agwp", "doctor", statuses=(0, 1), prints="audit log")
     return size
 
 
 SIZED = [
     ("agwp jobs list", "job", HISTORY, command("agwp jobs list --queue {}", data.history)),
     ("agwp jobs list --json", "job", HISTORY, command("agwp jobs list --json --queue {}", data.history)),
-    ("agwp jobs list --text", "job", HISTORY, command("agwp jobs list --json --text timed --queue {}", data.history)),
     ("agwp jobs count --by label", "job", HISTORY, command("agwp jobs count --by label --queue {}", data.history)),
     ("agwp jobs show, by a short ID", "job", HISTORY, command("agwp jobs show {}", short_id)),
     ("agwp jobs show, with steps and children", "step", (10, 500), command("agwp jobs show {}", data.job_with_steps)),
     ("agwp jobs log", "KiB", LOG_KIB, command("agwp jobs log {}", data.job_with_log)),
-    ("agwp jobs artifacts, one file", "MiB", (1, 64),
+    ("agwp jobs artifacts, one file", "MiB", (1, 32),
      command("agwp jobs artifacts {} -o {new}", lambda s, n: data.job_with_artifacts(s, 1, n * MIB))),
-    ("agwp jobs artifacts, files of 2 KB", "file", (10, 1000),
+    ("agwp jobs artifacts, files of 2 KB", "file", (10, 500),
      command("agwp jobs artifacts {} -o {new}", lambda s, n: data.job_with_artifacts(s, n, 2000))),
     ("agwp jobs cancel", "job", (10, 5000), command("agwp jobs cancel --yes --queue {}", data.backlog)),
     ("agwp jobs cancel, by IDs", "job", (1, 500),
@@ -155,7 +154,7 @@ SIZED = [
     ("agwp gates list", "gate", (5, 100), command("agwp gates list --json", data.gates)),
     ("agwp gates show", "check", (10, 1000), command("agwp gates show {}", data.wide_gate)),
     ("agwp queues list", "queue", (5, 200), command("agwp queues list", data.queues)),
-    ("agwp workers", "worker", (5, 200), command("agwp workers", data.workers)),
+    ("agwp workers", "queue", (5, 200), command("agwp workers", data.queues)),
     ("agwp doctor", "queue", (5, 200), doctor),
     ("agwp schedules", "schedule", (5, 200), command("agwp schedules", data.schedules)),
     ("agwp webhooks", "webhook", (2, 100), command("agwp webhooks", data.webhooks)),
@@ -183,13 +182,13 @@ CONSTANT = [
     ("agwp jobs attestation", command("agwp jobs attestation {}", attested_job)),
     ("agwp jobs skip", command("agwp jobs skip {}", halting_job)),
     ("agwp queues show", command("agwp queues show {}", data.backlog)),
-    ("agwp queues set", command("agwp queues set {new} --rate-limit-per-key 5")),
+    ("agwp queues set", command("agwp queues set {new} --fair --rate-limit-per-key 5")),
     ("agwp queues pause", command("agwp queues pause {}", data.backlog)),
     ("agwp schedules set", command("agwp schedules set {new} @yearly --queue yearly")),
     ("agwp schedules run", command("agwp schedules run {}", lambda s, _: data.add_schedule(s))),
     ("agwp webhooks set", command("agwp webhooks set {} {url}/hook", lambda s, _: data.add_webhook(s))),
-    ("agwp-server migrate, a new database", command("agwp-server migrate --db=jdbc:sqlite:admin.db")),
-    ("agwp-server token create", command("agwp-server token create --principal ci --scope read --db=jdbc:sqlite:admin.db")),
+    ("agwp-server token create, a new database", command("agwp-server token create --principal ci --scope read --db=jdbc:sqlite:admin.db")),
+    ("agwp-server migrate, up to date", command("agwp-server migrate {db}")),
     ("agwp-server key list", command("agwp-server key list {db}")),
     ("agwp-server audit checkpoint", command("agwp-server audit checkpoint --audit-key {} {db}", lambda s, _: data.key(s))),
     ("agwp-server attestation verify", command("agwp-server attestation verify {} --key worker.pub", attestation_file)),

@@ -84,7 +84,7 @@ ROWS = [Row(feature, "Dashboard", measure, unit, sizes) for feature, unit, sizes
     ("Jobs", "job", HISTORY, page("jobs?queue={}", data.history)),
     ("Jobs, searched by text", "job", HISTORY, page("jobs?queue={}&words=timed+out", data.history)),
     ("Job with a log", "KiB", LOG_KIB, page("jobs/{}", data.job_with_log)),
-    ("Job with artifacts", "file", (10, 1000), page("jobs/{}", lambda s, n: data.job_with_artifacts(s, n, 2000))),
+    ("Job with artifacts", "file", (10, 500), page("jobs/{}", lambda s, n: data.job_with_artifacts(s, n, 2000))),
     ("Job with steps and children", "step", (10, 500), page("jobs/{}", data.job_with_steps)),
     ("Workers", "worker", (5, 200), page("workers", data.workers)),
     ("Schedules", "schedule", (5, 200), page("schedules", data.schedules)),

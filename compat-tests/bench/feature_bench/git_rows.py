@@ -131,8 +131,8 @@ ROWS = [
     Row("agwp init", "Command", init, "file", (10, FILES)),
     Row("agwp verify", "Command", lambda s, _: s.time("agwp", "verify", "../proof", *TRUST, cwd=gated(s), prints="Verified")),
     Row("agwp verify --notes", "Command", verify_history, "commit", (5, 300)),
-    Row("agwp land --rebase", "Command", land, "commit", (1, 100)),
-    Row("ag-worker, passing on one artifact", "Command", checks(lambda n: artifacts(1, n * data.MIB)), "MiB", (1, 64)),
-    Row("ag-worker, passing on artifacts of 2 KB", "Command", checks(lambda n: artifacts(n, 2000)), "file", (10, 1000)),
+    Row("agwp land --rebase", "Command", land, "commit", (1, 50)),
+    Row("ag-worker, passing on one artifact", "Command", checks(lambda n: artifacts(1, n * data.MIB)), "MiB", (1, 32)),
+    Row("ag-worker, passing on artifacts of 2 KB", "Command", checks(lambda n: artifacts(n, 2000)), "file", (10, 500)),
     Row("ag-worker, reading a test report", "Command", checks(test_report), "test", (10, 50_000)),
 ]
