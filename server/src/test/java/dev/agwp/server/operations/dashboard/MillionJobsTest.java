@@ -33,6 +33,7 @@ final class MillionJobsTest {
       database.insertJobs(ROWS);
       database.change("vacuum analyze job, job_definition");
       long before = rowsRead(database);
+      long scannedBySetUp = rowsScanned(database);
       Api api = database.serve();
 
       browser.open(api.base().resolve("/ui"));
@@ -46,8 +47,12 @@ final class MillionJobsTest {
       api.server().close();
       await().pollDelay(Duration.ofSeconds(2)).until(() -> rowsRead(database) > before);
       assertThat(rowsRead(database) - before).isLessThan(JOBS / 2);
-      assertThat(database.number("select seq_tup_read from pg_stat_user_tables where relname = 'job'")).isZero();
+      assertThat(rowsScanned(database) - scannedBySetUp).isZero();
     }
+  }
+
+  private static long rowsScanned(TestDatabase database) {
+    return database.number("select seq_tup_read from pg_stat_user_tables where relname = 'job'");
   }
 
   private static long rowsRead(TestDatabase database) {
