@@ -7,23 +7,34 @@ import (
 	"time"
 )
 
-const heartbeatsPerRequestMax = 100
+const (
+	heartbeatsPerRequestMax = 100
+	// heartbeatFallbacksMax limits the concurrent single heartbeats after transient failures, because a worker may hold thousands of claims.
+	heartbeatFallbacksMax = 100
+)
 
 // heartbeats sends those of a worker's claims. One that is due takes along those that are due soon, in one call, and none ever waits for
 // another: a call for many that gets no answer, or is refused as a whole, is followed at once by one for each, unless the server has
-// asked for time.
+// asked for time. After a transient failure, claims beyond heartbeatFallbacksMax are retried in a later batch.
 type heartbeats struct {
 	client *Client
 	// ahead is half of the time between two heartbeats: once taken along, a claim stays in step with the others.
 	ahead        time.Duration
 	callsForMany callsForMany
+	fallbacks    semaphore
 
 	mutex   sync.Mutex
 	waiting map[*claim]time.Time
 }
 
 func newHeartbeats(client *Client, lease time.Duration) *heartbeats {
-	return &heartbeats{client: client, ahead: lease / 6, callsForMany: callsForMany{lease: lease}, waiting: map[*claim]time.Time{}}
+	return &heartbeats{
+		client:       client,
+		ahead:        lease / 6,
+		callsForMany: callsForMany{lease: lease},
+		fallbacks:    make(semaphore, heartbeatFallbacksMax),
+		waiting:      map[*claim]time.Time{},
+	}
 }
 
 // sendIn sends the heartbeat of a claim after the time given, or earlier with another's.
@@ -98,6 +109,16 @@ func (h *heartbeats) send(ctx context.Context, claims []*claim) {
 	slog.Debug("agwp: heartbeats are sent one by one", "claims", len(claims), "error", err)
 	h.callsForMany.refused(err)
 	for _, c := range claims {
-		go c.beat(ctx)
+		switch {
+		case !mayPass(err):
+			go c.beat(ctx)
+		case h.fallbacks.tryAcquire():
+			go func() {
+				defer h.fallbacks.release()
+				c.beat(ctx)
+			}()
+		default:
+			c.told(ctx, sent, err)
+		}
 	}
 }

@@ -7,6 +7,15 @@ func (s semaphore) acquire() {
 	s <- struct{}{}
 }
 
+func (s semaphore) tryAcquire() bool {
+	select {
+	case s <- struct{}{}:
+		return true
+	default:
+		return false
+	}
+}
+
 func (s semaphore) release() {
 	<-s
 }

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Callable, List, Optional, Set
 
 from agwp._client import Client, transport_of
 from agwp._connection import Alarm
-from agwp._errors import AgwpError, NoAnswer, retry_after
+from agwp._errors import AgwpError, NoAnswer, may_pass, retry_after
 from agwp._generated.messages import JobHeartbeat
 from agwp._throttle import ThrottledWarning
 from agwp._worker.shared import CallsForMany
@@ -21,11 +21,14 @@ if TYPE_CHECKING:
 
 _log = logging.getLogger("agwp")
 _PER_CALL_MAX = 100
+# Limits the concurrent single heartbeats after transient failures, because a worker may hold thousands of claims.
+_FALLBACKS_MAX = 100
 
 
 class Heartbeats:
     """One that is due takes along those that are due soon, in one ``heartbeat_jobs`` call, and none ever waits for another: a call for many
     that gets no answer, or is refused as a whole, is followed at once by one for each, unless the server has asked for time.
+    After a transient failure, claims beyond ``_FALLBACKS_MAX`` are retried in a later batch.
     """
 
     def __init__(self, client: Client, lease_seconds: int, unreachable: ThrottledWarning) -> None:
@@ -36,6 +39,7 @@ class Heartbeats:
         self._lock = threading.Lock()
         self._waiting: Set[Claim] = set()
         self._calls_for_many = CallsForMany(lease_seconds)
+        self._fallbacks = threading.Semaphore(_FALLBACKS_MAX)
         # One alarm, for the earliest heartbeat.
         self._alarm: Optional[Alarm] = None
         self._alarm_at = math.inf
@@ -92,16 +96,30 @@ class Heartbeats:
             _log.debug("%d heartbeats are sent one by one: %s", len(beats), refused)
             self._calls_for_many.refused(refused)
             for claim, _ in beats:
-                _on_a_thread(claim.beat, [claim])
+                if not may_pass(refused):
+                    _on_a_thread(claim.beat, [claim])
+                elif not self._fallbacks.acquire(blocking=False):
+                    claim.told(sent, refused)
+                elif not _on_a_thread(partial(self._fall_back, claim), [claim]):
+                    self._fallbacks.release()
             return
         for (claim, _), result in zip(beats, results):
             claim.told(sent, result.error)
 
+    def _fall_back(self, claim: Claim) -> None:
+        try:
+            claim.beat()
+        finally:
+            self._fallbacks.release()
 
-def _on_a_thread(send: Callable[[], None], claims: List[Claim]) -> None:
+
+def _on_a_thread(send: Callable[[], None], claims: List[Claim]) -> bool:
+    """Returns whether the thread has started."""
     try:
         threading.Thread(target=send, name="agwp-heartbeat", daemon=True).start()
     except RuntimeError as no_thread:
         # As when a job has used up the processes of its container: they are tried again, and lost with their leases.
         for claim in claims:
             claim.told(time.monotonic(), NoAnswer(f"not sent: {no_thread}"))
+        return False
+    return True

@@ -3,7 +3,7 @@ use std::ops::Deref;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use tokio::sync::Notify;
+use tokio::sync::{Notify, Semaphore};
 use tokio::time::{Instant, timeout_at};
 
 use super::claim::Claim;
@@ -14,14 +14,18 @@ use crate::throttle::Throttle;
 use crate::{Client, Error};
 
 const HEARTBEATS_PER_REQUEST_MAX: usize = 100;
+/// Limits the concurrent single heartbeats after transient failures, because a worker may hold thousands of claims.
+const FALLBACKS_MAX: usize = 100;
 const AGAIN_MIN: Duration = Duration::from_millis(200);
 
 /// Sends the heartbeats of a worker's claims, each at a third of the lease. One that is due takes along those that are due soon, in one call, and
 /// none ever waits for another: a call for many that gets no answer, or is refused as a whole, is followed at once by one for each (ADR-0030).
+/// After a transient failure, claims beyond [`FALLBACKS_MAX`] are retried in a later batch.
 pub(super) struct Heartbeats {
     client: Client,
     lease: Duration,
     one_per_call: OnePerCall,
+    fallbacks: Semaphore,
     plan: Mutex<Plan>,
     earlier: Notify,
     /// Also limits the warnings about claim requests.
@@ -48,7 +52,15 @@ type Beat = (u64, Arc<Claim>);
 
 impl Heartbeats {
     pub(super) fn new(client: Client, lease: Duration) -> Self {
-        Self { client, lease, one_per_call: OnePerCall::new(lease), plan: Mutex::default(), earlier: Notify::new(), unreachable: Throttle::default() }
+        Self {
+            client,
+            lease,
+            one_per_call: OnePerCall::new(lease),
+            fallbacks: Semaphore::new(FALLBACKS_MAX),
+            plan: Mutex::default(),
+            earlier: Notify::new(),
+            unreachable: Throttle::default(),
+        }
     }
 
     pub(super) fn keep(self: &Arc<Self>, claim: Claim, first_in: Duration) -> Kept {
@@ -109,7 +121,7 @@ impl Heartbeats {
     }
 
     /// False when each is to be sent alone.
-    async fn send_together(&self, beats: &[Beat]) -> bool {
+    async fn send_together(self: &Arc<Self>, beats: &[Beat]) -> bool {
         let sent = Instant::now();
         // Half of what one alone may take, so that time is left to send each alone.
         let timeout = beats.iter().map(|(_, claim)| self.may_take(claim)).min().unwrap_or(AGAIN_MIN) / 2;
@@ -120,6 +132,11 @@ impl Heartbeats {
             }
             // A server that asks to be left alone is not helped by a call for each.
             Err(error) if !error.pause().is_zero() => beats.iter().for_each(|beat| self.told(beat, sent, Some(&error))),
+            Err(error) if error.is_transient() => {
+                for beat in beats {
+                    tokio::spawn(Arc::clone(self).fall_back(beat.clone(), sent, error.clone()));
+                }
+            }
             Err(error) => {
                 tracing::debug!(claims = beats.len(), %error, "heartbeats are sent one by one");
                 self.one_per_call.learn(&error);
@@ -128,6 +145,13 @@ impl Heartbeats {
             Ok(_) => return false,
         }
         true
+    }
+
+    async fn fall_back(self: Arc<Self>, beat: Beat, batch_sent: Instant, batch_error: Error) {
+        match self.fallbacks.try_acquire() {
+            Ok(_permit) => Arc::clone(&self).send_alone(beat).await,
+            Err(_) => self.told(&beat, batch_sent, Some(&batch_error)),
+        }
     }
 
     async fn send_alone(self: Arc<Self>, beat: Beat) {

@@ -1,8 +1,7 @@
 import type { LenientClient } from '../client.js';
-import { askedMs } from '../errors.js';
 import type { AgwpError } from '../errors.js';
 import type { Claim } from './claim.js';
-import { CallsForMany } from './shared.js';
+import { CallsForMany, HeartbeatFallbacks } from './shared.js';
 import { StandIn } from './stand-in.js';
 
 const PER_CALL_MAX = 100;
@@ -10,11 +9,12 @@ const PER_CALL_MAX = 100;
 /**
  * Sends the heartbeats of a worker's claims. One that is due takes along those that are due soon, in one call, and none ever waits for
  * another: a call for many that gets no answer, or is refused as a whole, is followed at once by one for each, unless the server has
- * asked for time.
+ * asked for time. Claims beyond the limit of `HeartbeatFallbacks` are retried in a later batch.
  */
 export class Heartbeats {
   readonly standIn: StandIn;
   readonly #waiting = new Set<Claim>();
+  readonly #fallbacks = new HeartbeatFallbacks();
   readonly #aheadMs: number;
   readonly #callsForMany: CallsForMany;
 
@@ -62,7 +62,11 @@ export class Heartbeats {
       claims.forEach((each, i) => each.told(sentMs, results[i]?.error));
     } catch (refused) {
       this.#callsForMany.refused(refused);
-      claims.forEach((each) => (askedMs(refused) > 0 ? each.told(sentMs, refused) : void each.beat()));
+      for (const each of claims) {
+        if (!this.#fallbacks.tryStart(refused, () => each.beat())) {
+          each.told(sentMs, refused);
+        }
+      }
     }
   }
 }

@@ -1,4 +1,4 @@
-import { isOfNoOperation, mayPass } from '../errors.js';
+import { askedMs, isOfNoOperation, mayPass } from '../errors.js';
 import type { Job } from '../models/Job.js';
 import type { JobResult, JobResults } from '../results.js';
 import type { Semaphore } from './semaphore.js';
@@ -13,6 +13,7 @@ const DOUBLED_MAX = 3;
 /** Lets the reports of quick single-attempt jobs share requests. */
 const URGENT_CALLS_MAX = 2;
 const LEASES_WITHOUT = 2;
+const HEARTBEAT_FALLBACKS_MAX = 100;
 
 /** Whether a call for many is worth a try. A 1.0.0 server has none; after two leases it may have been upgraded. */
 export class CallsForMany {
@@ -28,6 +29,21 @@ export class CallsForMany {
     if (isOfNoOperation(refusal)) {
       this.#againMs = performance.now() + LEASES_WITHOUT * this.leaseSeconds * 1000;
     }
+  }
+}
+
+/** Limits the concurrent single heartbeats after transient failures of batches, because a worker may hold thousands of claims. */
+export class HeartbeatFallbacks {
+  #inFlight = 0;
+
+  /** Starts a single heartbeat, or returns false if the claim must be retried in a later batch. */
+  tryStart(batchError: unknown, beat: () => Promise<void>): boolean {
+    if (askedMs(batchError) > 0 || (mayPass(batchError) && this.#inFlight >= HEARTBEAT_FALLBACKS_MAX)) {
+      return false;
+    }
+    this.#inFlight++;
+    void beat().finally(() => this.#inFlight--);
+    return true;
   }
 }
 

@@ -3,7 +3,8 @@ import { receiveMessageOnPort, workerData } from 'node:worker_threads';
 import { againInMs, RAN_OUT } from './claim.js';
 // Not at its first use: by then a handler may have taken all file descriptors.
 import { AgwpClient, LenientClient } from '../client.js';
-import { askedMs, LostClaim } from '../errors.js';
+import { LostClaim } from '../errors.js';
+import { HeartbeatFallbacks } from './shared.js';
 import type { Found, Held, Start, Told } from './stand-in.js';
 
 const MISSED_TICKS_MAX = 2;
@@ -18,6 +19,7 @@ interface Kept {
 
 const { port, server, caFile, leaseMs, tickMs } = workerData as Start;
 const claims = new Map<number, Kept>();
+const fallbacks = new HeartbeatFallbacks();
 let token: string | undefined;
 let client: LenientClient | undefined;
 // Each thread has a monotonic clock of its own. By this that of the event loop is ahead at least, so no lease seems longer to it than it is.
@@ -76,7 +78,11 @@ async function beatTogether(batch: Kept[]): Promise<void> {
     const { results } = await client.heartbeatJobs({ heartbeats }, { requestTimeoutSeconds: leaseMs / 6000 });
     batch.forEach((claim, i) => record(claim, sentMs, results[i]?.error));
   } catch (problem) {
-    batch.forEach((claim) => (askedMs(problem) > 0 ? record(claim, sentMs, problem) : void beat(claim)));
+    for (const claim of batch) {
+      if (!fallbacks.tryStart(problem, () => beat(claim))) {
+        record(claim, sentMs, problem);
+      }
+    }
   }
 }
 

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,11 +20,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends the heartbeats of a worker's claims. One that is due takes along those that are due soon, in one heartbeatJobs call, and none
  * ever waits for another: a call for many that gets no answer, or is refused as a whole, is followed at once by one for each, unless
- * the server has asked for time.
+ * the server has asked for time. After a transient failure, claims beyond {@link #FALLBACKS_MAX} are retried in a later batch.
  */
 final class Heartbeats implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
   private static final int PER_CALL_MAX = 100;
+  /** Limits the concurrent single heartbeats after transient failures, because a worker may hold thousands of claims. */
+  private static final int FALLBACKS_MAX = 100;
 
   private final AgwpClient client;
   private final long aheadNanos;
@@ -32,6 +35,7 @@ final class Heartbeats implements AutoCloseable {
   // One thread, which does not send, so that claims which are due at the same moment find each other.
   private final ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(1, Threads.named("agwp-heartbeat-clock"));
   private final ExecutorService senders = Threads.orCaller("agwp-heartbeat");
+  private final Semaphore fallbacks = new Semaphore(FALLBACKS_MAX);
   private final CallsForMany callsForMany;
 
   Heartbeats(AgwpClient client, int leaseSeconds) {
@@ -111,7 +115,17 @@ final class Heartbeats implements AutoCloseable {
       }
       LOG.debug("sending {} heartbeats individually: {}", claims.size(), refused.getMessage());
       callsForMany.refused(refused);
-      claims.forEach(this::sendAlone);
+      claims.forEach(claim -> fallBack(claim, refused));
+    }
+  }
+
+  private void fallBack(Claim claim, AgwpException batchError) {
+    if (!batchError.mayPass()) {
+      sendAlone(claim);
+    } else if (fallbacks.tryAcquire()) {
+      sendAlone(claim, fallbacks::release);
+    } else {
+      claim.unanswered(batchError);
     }
   }
 
@@ -127,8 +141,18 @@ final class Heartbeats implements AutoCloseable {
   }
 
   private void sendAlone(Claim claim) {
+    sendAlone(claim, () -> {});
+  }
+
+  private void sendAlone(Claim claim, Runnable afterwards) {
     try {
-      senders.execute(claim::beat);
+      senders.execute(() -> {
+        try {
+          claim.beat();
+        } finally {
+          afterwards.run();
+        }
+      });
     } catch (RejectedExecutionException workerClosed) {
       LOG.debug("job {}: heartbeats stopped because the worker is closed", claim.job().getJobId());
     }
