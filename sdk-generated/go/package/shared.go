@@ -52,6 +52,10 @@ type sharedCalls[R any] struct {
 	mutex   sync.Mutex
 	waiting []*sharedCall[R]
 	sending int
+	// sendingUrgent counts the requests in flight that carry an urgent report.
+	sendingUrgent int
+	// starting is set while a goroutine is about to collect the waiting reports.
+	starting bool
 }
 
 // reportTraits is what batching needs to know about a report.
@@ -59,7 +63,7 @@ type reportTraits struct {
 	// bytes is the approximate size of the report as JSON.
 	bytes      int
 	claimsNext bool
-	// urgent starts a request immediately, unless urgentRequestsMax are in flight.
+	// urgent starts a request immediately, unless urgentRequestsMax requests with urgent reports are in flight.
 	urgent bool
 }
 
@@ -92,7 +96,7 @@ func (s *sharedCalls[R]) add(ctx context.Context, mine *sharedCall[R]) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	s.waiting = append(s.waiting, mine)
-	if s.sending == 0 || mine.urgent && s.sending < urgentRequestsMax {
+	if s.sending == 0 || mine.urgent && s.sendingUrgent < urgentRequestsMax {
 		s.begin(ctx)
 	} else if len(s.waiting) == 1 {
 		time.AfterFunc(reportWaitMax<<min(s.sending-1, reportWaitDoubledMax), func() {
@@ -107,6 +111,10 @@ func (s *sharedCalls[R]) add(ctx context.Context, mine *sharedCall[R]) {
 
 // begin is called with the mutex held.
 func (s *sharedCalls[R]) begin(ctx context.Context) {
+	if s.starting {
+		return
+	}
+	s.starting = true
 	s.sending++
 	go func() {
 		calls := s.next(ctx)
@@ -117,6 +125,9 @@ func (s *sharedCalls[R]) begin(ctx context.Context) {
 		s.mutex.Lock()
 		defer s.mutex.Unlock()
 		s.sending--
+		if hasUrgent(calls) {
+			s.sendingUrgent--
+		}
 		if len(s.waiting) > 0 {
 			s.begin(ctx)
 		}
@@ -126,6 +137,7 @@ func (s *sharedCalls[R]) begin(ctx context.Context) {
 func (s *sharedCalls[R]) next(ctx context.Context) []*sharedCall[R] {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
+	s.starting = false
 	size, bytes, claims := 0, 0, 0
 	for ; size < min(len(s.waiting), reportsPerRequestMax) && bytes < requestBytesMax && claims < claimsPerRequestMax; size++ {
 		bytes += s.waiting[size].bytes
@@ -136,10 +148,17 @@ func (s *sharedCalls[R]) next(ctx context.Context) []*sharedCall[R] {
 	next := slices.Clone(s.waiting[:size])
 	clear(s.waiting[:size])
 	s.waiting = s.waiting[size:]
+	if hasUrgent(next) {
+		s.sendingUrgent++
+	}
 	if len(s.waiting) > 0 {
 		s.begin(ctx)
 	}
 	return next
+}
+
+func hasUrgent[R any](calls []*sharedCall[R]) bool {
+	return slices.ContainsFunc(calls, func(call *sharedCall[R]) bool { return call.urgent })
 }
 
 func (s *sharedCalls[R]) sendTogether(ctx context.Context, calls []*sharedCall[R]) {

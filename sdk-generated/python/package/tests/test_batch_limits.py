@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import queue
 import threading
 import unittest
 from unittest import mock
@@ -9,6 +10,8 @@ from unittest import mock
 import agwp
 from agwp._errors import NoAnswer
 from agwp._worker.heartbeats import Heartbeats
+from agwp._worker.report_queue import ReportQueue
+from agwp._worker.threads import Threads
 from support import eventually
 
 
@@ -27,3 +30,23 @@ class HeartbeatsTest(unittest.TestCase):
 
         self.assertEqual(60, claim.told.call_count)
         eventually(lambda: len(claim.beat.call_args_list) == 100)
+
+
+class ReportQueueTest(unittest.TestCase):
+    @mock.patch("agwp._worker.report_queue._WAIT_SECONDS", 600)
+    def test_a_last_attempt_does_not_wait_behind_ordinary_requests(self) -> None:
+        respond = threading.Event()
+        self.addCleanup(respond.set)
+        sent: queue.Queue[list[object]] = queue.Queue()
+
+        def try_batch(submissions: list[object]) -> list[object]:
+            sent.put(submissions)
+            respond.wait()
+            return []
+
+        reports = ReportQueue(mock.Mock(try_batch=try_batch), mock.Mock(), Threads(lambda: None))
+        # A large report starts its own request.
+        for size, is_last_attempt in ((100_000, False), (100_000, False), (1, True), (1, True)):
+            submission = mock.Mock(request=None, size=size, claim_next=None, claim=mock.Mock(is_last_attempt=is_last_attempt))
+            reports.add(submission)
+            self.assertEqual([submission], sent.get(timeout=20))

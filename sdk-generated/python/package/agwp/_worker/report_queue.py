@@ -24,7 +24,7 @@ _ENTRY_BYTES_MAX = 24 * 1024
 # Doubled for each further request in flight, so that a busy server gets fewer and fuller requests.
 _WAIT_SECONDS = 0.01
 _DOUBLINGS_MAX = 3
-# The report of a last attempt waits only if this many requests are in flight, which lets quick single-attempt jobs share requests.
+# The report of a last attempt waits only behind this many requests with last attempts, which lets quick single-attempt jobs share requests.
 _URGENT_REQUESTS_MAX = 2
 
 
@@ -44,6 +44,7 @@ class _Batch:
         self.size = 0
         self.next_jobs = 0
         self.is_due = False
+        self.has_last_attempt = False
 
 
 class ReportQueue:
@@ -60,6 +61,7 @@ class ReportQueue:
         self._may_send = threading.Condition(self._lock)
         self._open: dict[type, _Batch] = {}
         self._in_flight: Counter[type] = Counter()
+        self._urgent_in_flight: Counter[type] = Counter()
 
     def add(self, submission: Submission) -> None:
         """Reports in the background."""
@@ -87,12 +89,13 @@ class ReportQueue:
             batch.entries.append(entry)
             batch.size += size
             batch.next_jobs += submission.claim_next is not None
+            batch.has_last_attempt |= submission.claim.is_last_attempt
             is_full = is_large or len(batch.entries) == _ENTRIES_MAX or batch.next_jobs == _CLAIM_NEXT_MAX or batch.size > _BATCH_BYTES_MAX
             if is_full:
                 self._seal(batch)
             elif new:
                 self._open[kind] = new
-            if is_full or (submission.claim.is_last_attempt and self._in_flight[kind] < _URGENT_REQUESTS_MAX):
+            if is_full or (submission.claim.is_last_attempt and self._urgent_in_flight[kind] < _URGENT_REQUESTS_MAX):
                 batch.is_due = True
                 self._may_send.notify_all()
             return new
@@ -108,6 +111,7 @@ class ReportQueue:
             self._may_send.wait_for(lambda: batch.is_due or not self._in_flight[kind], seconds)
             self._seal(batch)
             self._in_flight[kind] += 1
+            self._urgent_in_flight[kind] += batch.has_last_attempt
         try:
             for entry, result in zip(entries, self._reports.try_batch([entry.submission for entry in entries])):
                 entry.result = result
@@ -115,6 +119,7 @@ class ReportQueue:
             _log.exception("a batch of %d reports failed, so each is sent again", len(entries))
         with self._lock:
             self._in_flight[kind] -= 1
+            self._urgent_in_flight[kind] -= batch.has_last_attempt
             self._may_send.notify_all()
         accepted: list[tuple[Claim, Report]] = []
         unresolved: list[_Entry] = []

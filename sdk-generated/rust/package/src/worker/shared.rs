@@ -102,20 +102,29 @@ pub(super) struct SharedCalls<R> {
 
 struct Line<R> {
     /// One that is dropped without being told is to be sent alone.
-    waiting: VecDeque<(R, Told)>,
+    waiting: VecDeque<Waiting<R>>,
     calls_begun: u64,
     calls_under_way: u32,
+    /// The calls in flight that carry an urgent report.
+    urgent_calls: u32,
+}
+
+struct Waiting<R> {
+    report: R,
+    urgent: bool,
+    tell: Told,
 }
 
 type Told = oneshot::Sender<Acknowledgement>;
 
 impl<R: Shareable> SharedCalls<R> {
     pub(super) fn new(client: Client, lease: Duration) -> Arc<Self> {
-        let line = Line { waiting: VecDeque::new(), calls_begun: 0, calls_under_way: 0 };
+        let line = Line { waiting: VecDeque::new(), calls_begun: 0, calls_under_way: 0, urgent_calls: 0 };
         Arc::new(Self { client, one_per_call: OnePerCall::new(lease), line: Mutex::new(line) })
     }
 
-    /// Returns `None` if the caller must send the report alone. An `urgent` report starts a request immediately, unless two are in flight.
+    /// Returns `None` if the caller must send the report alone. An `urgent` report starts a request immediately, unless two requests with
+    /// urgent reports are in flight.
     pub(super) async fn send(self: &Arc<Self>, report: &R, urgent: bool) -> Option<Acknowledgement> {
         if self.one_per_call.holds() { None } else { self.add(report.clone(), urgent).await.ok() }
     }
@@ -123,8 +132,8 @@ impl<R: Shareable> SharedCalls<R> {
     fn add(self: &Arc<Self>, report: R, urgent: bool) -> oneshot::Receiver<Acknowledgement> {
         let (tell, told) = oneshot::channel();
         let mut line = lock(&self.line);
-        line.waiting.push_back((report, tell));
-        let immediately = (urgent && line.calls_under_way < URGENT_REQUESTS_MAX) || line.waiting.len() == REPORTS_PER_REQUEST_MAX;
+        line.waiting.push_back(Waiting { report, urgent, tell });
+        let immediately = (urgent && line.urgent_calls < URGENT_REQUESTS_MAX) || line.waiting.len() == REPORTS_PER_REQUEST_MAX;
         if immediately || line.waiting.len() == 1 {
             let wait = line.calls_under_way.checked_sub(1).filter(|_| !immediately).map(|others| WAIT_MAX * (1 << others.min(WAIT_DOUBLED_MAX)));
             // Even without a wait, the reports of the tasks that are already scheduled join the request.
@@ -146,15 +155,18 @@ impl<R: Shareable> SharedCalls<R> {
 
     fn begin(self: &Arc<Self>, line: &mut Line<R>) {
         while !line.waiting.is_empty() {
-            let size = batch_size(line.waiting.iter().map(|(report, _)| report));
-            let reports = line.waiting.drain(..size).collect();
+            let size = batch_size(line.waiting.iter().map(|each| &each.report));
+            let urgent = u32::from(line.waiting.iter().take(size).any(|each| each.urgent));
+            let reports = line.waiting.drain(..size).map(|each| (each.report, each.tell)).collect();
             line.calls_begun += 1;
             line.calls_under_way += 1;
+            line.urgent_calls += urgent;
             let this = Arc::clone(self);
             tokio::spawn(async move {
                 this.call(reports).await;
                 let mut line = lock(&this.line);
                 line.calls_under_way -= 1;
+                line.urgent_calls -= urgent;
                 this.begin(&mut line);
             });
         }

@@ -52,7 +52,7 @@ export interface ReportTraits {
   /** The approximate size of the report as JSON. */
   readonly bytes: number;
   readonly claimsNext: boolean;
-  /** Whether the report starts a request immediately, unless `URGENT_CALLS_MAX` are in flight. */
+  /** Whether the report starts a request immediately, unless `URGENT_CALLS_MAX` requests with urgent reports are in flight. */
   readonly isUrgent: boolean;
 }
 
@@ -70,6 +70,7 @@ interface Waiting<R> {
 export class SharedCalls<R> {
   #waiting: Waiting<R>[] = [];
   #sending = 0;
+  #sendingUrgent = 0;
   #isScheduled = false;
 
   constructor(
@@ -87,7 +88,7 @@ export class SharedCalls<R> {
     return new Promise((resolve, reject) => {
       const mine = { report, traits, resolve, reject };
       this.#waiting.push(mine);
-      if (this.#sending === 0 || (traits.isUrgent && this.#sending < URGENT_CALLS_MAX)) {
+      if (this.#sending === 0 || (traits.isUrgent && this.#sendingUrgent < URGENT_CALLS_MAX)) {
         this.#begin();
       } else if (this.#waiting.length === 1) {
         setTimeout(() => this.#waiting[0] === mine && this.#begin(), WAIT_MS_MAX << Math.min(this.#sending - 1, DOUBLED_MAX));
@@ -120,9 +121,12 @@ export class SharedCalls<R> {
     setImmediate(async () => {
       this.#isScheduled = false;
       const reports = this.#takeBatch();
+      const urgent = reports.some((each) => each.traits.isUrgent) ? 1 : 0;
+      this.#sendingUrgent += urgent;
       this.#goOn();
       await this.#sendTogether(reports);
       this.#sending--;
+      this.#sendingUrgent -= urgent;
       this.#goOn();
     });
   }

@@ -14,7 +14,7 @@ import java.util.function.Function;
 /**
  * Sends reports of one kind, those that wait at the same moment in one call (ADR-0030). One that finds none under way is sent at once;
  * those that come meanwhile go together when it is answered, or after 10 to 80 ms: none waits for the lost answer to another. The report of
- * a last attempt waits only behind two calls.
+ * a last attempt waits only behind two calls that also carry a last attempt.
  *
  * @param <R> a report with the id of its job
  */
@@ -38,11 +38,13 @@ final class SharedCalls<R> {
   private final ExecutorService senders = Executors.newCachedThreadPool(Threads.named("agwp-report"));
   private final List<Waiting<R>> waiting = new ArrayList<>();
   private int sending;
+  /** The calls in flight that carry an urgent report. */
+  private int sendingUrgent;
   /** Whether a sender is about to collect the waiting reports. */
   private boolean starting;
 
   /** @param answer null for a report that is to be sent alone */
-  private record Waiting<R>(R report, int bytes, boolean claimsNext, CompletableFuture<JobResult> answer) {}
+  private record Waiting<R>(R report, int bytes, boolean claimsNext, boolean urgent, CompletableFuture<JobResult> answer) {}
 
   /**
    * @param one sends a report alone
@@ -58,20 +60,20 @@ final class SharedCalls<R> {
    * Adds a report to the next call without waiting. The future's value is null if the report was not sent and must be sent alone.
    *
    * @param bytes the approximate size of the report's variable parts
-   * @param urgent whether the call starts immediately, even while another is in flight
+   * @param urgent whether the call starts immediately, unless {@link #URGENT_CALLS_MAX} calls with urgent reports are in flight
    */
   CompletableFuture<JobResult> submit(R report, int bytes, boolean claimsNext, boolean urgent) {
     if (!callsForMany.areTried()) {
       return CompletableFuture.completedFuture(null);
     }
-    Waiting<R> mine = new Waiting<>(report, bytes, claimsNext, new CompletableFuture<>());
-    add(mine, urgent);
+    Waiting<R> mine = new Waiting<>(report, bytes, claimsNext, urgent, new CompletableFuture<>());
+    add(mine);
     return mine.answer();
   }
 
-  private synchronized void add(Waiting<R> mine, boolean urgent) {
+  private synchronized void add(Waiting<R> mine) {
     waiting.add(mine);
-    if (sending == 0 || (urgent && sending < URGENT_CALLS_MAX)) {
+    if (sending == 0 || (mine.urgent() && sendingUrgent < URGENT_CALLS_MAX)) {
       begin();
     } else if (waiting.size() == 1) {
       long waitMs = WAIT_MS_MAX << Math.min(sending - 1, DOUBLED_MAX);
@@ -107,7 +109,7 @@ final class SharedCalls<R> {
     } finally {
       // Whatever happened, none waits for ever: one that was told nothing is sent alone.
       reports.forEach(each -> each.answer().complete(null));
-      end();
+      end(reports);
     }
   }
 
@@ -122,14 +124,20 @@ final class SharedCalls<R> {
     List<Waiting<R>> longest = waiting.subList(0, count);
     List<Waiting<R>> next = List.copyOf(longest);
     longest.clear();
+    sendingUrgent += hasUrgent(next) ? 1 : 0;
     if (!waiting.isEmpty()) {
       begin();
     }
     return next;
   }
 
-  private synchronized void end() {
+  private boolean hasUrgent(List<Waiting<R>> reports) {
+    return reports.stream().anyMatch(Waiting::urgent);
+  }
+
+  private synchronized void end(List<Waiting<R>> sent) {
     sending--;
+    sendingUrgent -= hasUrgent(sent) ? 1 : 0;
     if (!waiting.isEmpty()) {
       begin();
     }
