@@ -4,8 +4,8 @@ import dev.agwp.sdk.Batching.Demand;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +26,7 @@ final class Pipeline {
   private final Executor threads;
   private final Consumer<Claim> work;
   private final Consumer<Claim> withoutThread;
-  private final Queue<Claim> waiting = new ArrayDeque<>();
+  private final Deque<Claim> waiting = new ArrayDeque<>();
   /** Slots that are running a handler or are blocked on its report. */
   private int busySlots;
   private boolean slotStarting;
@@ -73,13 +73,14 @@ final class Pipeline {
     return batching.demand(busySlots + waiting.size(), reports.pending(), backlog);
   }
 
-  /** @param hasJobsAhead whether the response had more jobs than were requested for free slots */
-  void add(List<Claim> claims, boolean hasJobsAhead) {
-    synchronized (this) {
-      waiting.addAll(claims);
-      backlog = hasJobsAhead;
-    }
-    startSlot();
+  /**
+   * Adds waiting claims. The caller must then call {@link #startSlot}.
+   *
+   * @param hasJobsAhead whether the response had more jobs than were requested for free slots
+   */
+  synchronized void add(List<Claim> claims, boolean hasJobsAhead) {
+    waiting.addAll(claims);
+    backlog = hasJobsAhead;
   }
 
   /** Whether a claim waits for a busy slot, and not just for a free one to start. */
@@ -107,7 +108,15 @@ final class Pipeline {
     checkDemand();
   }
 
-  private void startSlot() {
+  /** Like {@link #removeOlderThan}, for the claims that have no free slot. */
+  synchronized void removeAhead(Consumer<Claim> action) {
+    while (!stopped && hasWaiting()) {
+      action.accept(waiting.removeLast());
+    }
+    checkDemand();
+  }
+
+  void startSlot() {
     synchronized (this) {
       if (slotStarting || stopped || waiting.isEmpty() || busySlots == concurrency) {
         return;

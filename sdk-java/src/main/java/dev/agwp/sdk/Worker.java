@@ -63,8 +63,10 @@ public final class Worker implements AutoCloseable {
     reportQueue = new ReportQueue(batching.reportQueueSize(), this::reportEnded);
     attempts = new Attempts(timed(handler, window), options, guarded, claims, reports, this::claimsNoMore, this::wantsNextJob);
     handlers = Threads.forHandlers();
-    pipeline = new Pipeline(options.concurrency(), batching, reportQueue, handlers, claim -> attempts.workOn(claim, batching, reportQueue),
-        this::handBack);
+    pipeline = new Pipeline(options.concurrency(), batching, reportQueue, handlers, claim -> {
+      attempts.workOn(claim, batching, reportQueue);
+      releaseAheadIfPaused();
+    }, this::handBack);
   }
 
   private static JobHandler timed(JobHandler handler, AdaptiveWindow window) {
@@ -293,13 +295,24 @@ public final class Worker implements AutoCloseable {
     List<Claim> claimed = claims.claim(demand);
     boolean hasJobsAhead = claimed.size() > demand.now();
     pipeline.add(claimed, hasJobsAhead);
+    releaseAheadIfPaused();
+    pipeline.startSlot();
     if (hasJobsAhead && options.prefetch() == null) {
       // A timer that finds no waiting claim does nothing, so it need not be cancelled.
-      var unused = claimed.get(0).runIn(MAX_WAIT_NANOS, () -> pipeline.removeOlderThan(MAX_WAIT_NANOS, stale -> {
-        window.close();
-        releaseLater(stale);
-      }));
+      var unused = claimed.get(0).runIn(MAX_WAIT_NANOS, () -> pipeline.removeOlderThan(MAX_WAIT_NANOS, this::releaseAndCloseWindow));
     }
+  }
+
+  /** Runs before a slot becomes free and after each claim response, so that {@link #pause} itself needs no lock. */
+  private void releaseAheadIfPaused() {
+    if (paused && options.prefetch() == null) {
+      pipeline.removeAhead(this::releaseAndCloseWindow);
+    }
+  }
+
+  private void releaseAndCloseWindow(Claim unstarted) {
+    window.close();
+    releaseLater(unstarted);
   }
 
   /**
@@ -383,7 +396,10 @@ public final class Worker implements AutoCloseable {
 
   /**
    * Begins no more claims until {@link #resume()}, as while something that all jobs need is away. Returns at once: the jobs that run go on,
-   * and so does a claim that has begun, until the server has answered it; its jobs are run. From any thread, also before {@link #run()}.
+   * and so does a claim that has begun, until the server has answered it. From any thread, also before {@link #run()}.
+   *
+   * <p>A claimed job still starts if a slot is free for it. The other jobs that were claimed ahead are released within a second, without using an
+   * attempt. With a fixed {@link Builder#prefetch}, they are run instead.
    */
   public void pause() {
     paused = true;

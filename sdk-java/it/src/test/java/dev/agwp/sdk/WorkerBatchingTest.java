@@ -98,6 +98,25 @@ final class WorkerBatchingTest extends WorkerOnServer {
     assertThat(size(seen(CLAIM).get(0))).isEqualTo(1);
   }
 
+  @Test
+  void pause_releases_the_jobs_that_were_claimed_ahead() {
+    List<String> jobs = enqueueBatch(JOBS, new EnqueueJobRequest());
+    int pauseAt = 100;
+    run(builder(60).handler(job -> {
+      if (handled.size() == pauseAt - 1) {
+        worker.pause();
+      }
+      return pass(job);
+    }));
+
+    await().atMost(PATIENCE).until(() -> handled.size() >= pauseAt && producer.getQueue(queue).getDepth().getClaimed() == 0);
+
+    // A claim request in flight may still fill the slot.
+    assertThat(handled).hasSizeBetween(pauseAt, pauseAt + 1);
+    worker.resume();
+    assertAllSucceededInOneAttempt(jobs);
+  }
+
   /** No report is acknowledged until every handler has run, so that the reports accumulate. */
   private void runWithDelayedReports() {
     proxy.beforeAnswers(request -> {
