@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,30 +29,33 @@ final class Claims {
   private final Reports reports;
   private final Heartbeats heartbeats;
   private final BooleanSupplier claimsNoMore;
+  private final Consumer<List<Claim>> releaseConcurrently;
   private final ThrottledWarning unreachable = ThrottledWarning.unreachable();
   private volatile boolean wasAnswered;
 
   Claims(AgwpClient client, WorkerOptions options, WorkerListener listener, Reports reports, Heartbeats heartbeats,
-      BooleanSupplier claimsNoMore) {
+      BooleanSupplier claimsNoMore, Consumer<List<Claim>> releaseConcurrently) {
     this.client = client;
     this.options = options;
     this.listener = listener;
     this.reports = reports;
     this.heartbeats = heartbeats;
     this.claimsNoMore = claimsNoMore;
+    this.releaseConcurrently = releaseConcurrently;
   }
 
   /**
    * Waits for jobs as long as the server was asked to. A request that only claims ahead does not wait.
    *
+   * @param onAbort runs before the jobs of an aborted request are retrieved and released, which can take long
    * @throws InterruptedException when the worker claims no more; what was given until then is handed back
    */
-  List<Claim> claim(Demand demand) throws InterruptedException {
+  List<Claim> claim(Demand demand, Runnable onAbort) throws InterruptedException {
     long sentNanos = System.nanoTime();
     boolean hasFreeSlot = demand.now() > 0;
     ClaimJobRequest request = request(UUID.randomUUID().toString()).waitSeconds(hasFreeSlot ? options.waitSeconds() : 0)
         .maxJobs(hasFreeSlot ? demand.now() : null).maxJobsAhead(demand.ahead() > 0 ? demand.ahead() : null);
-    List<Claim> claims = untilAnswered(request, sentNanos);
+    List<Claim> claims = untilAnswered(request, sentNanos, onAbort);
     if (claims.isEmpty() && hasFreeSlot) {
       new CountDownLatch(1).await(sentNanos + EMPTY_CLAIMS_APART_NANOS_MIN - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
@@ -71,7 +75,7 @@ final class Claims {
    */
   Claim given(ClaimNext next, Reports.Report report, long sentNanos) throws InterruptedException {
     if (report.answer() == null) {
-      return untilAnswered(request(next.getRequestId()).waitSeconds(0).maxJobs(1), sentNanos).stream().findFirst().orElse(null);
+      return untilAnswered(request(next.getRequestId()).waitSeconds(0).maxJobs(1), sentNanos, () -> {}).stream().findFirst().orElse(null);
     }
     // Every server that returns a next job also checks fencing tokens, so requireFencing needs no check here.
     Job job = report.answer().getNextJob();
@@ -83,7 +87,7 @@ final class Claims {
   }
 
   /** @param sentNanos of the first try: the jobs may have been given by one whose answer was lost */
-  private List<Claim> untilAnswered(ClaimJobRequest request, long sentNanos) throws InterruptedException {
+  private List<Claim> untilAnswered(ClaimJobRequest request, long sentNanos, Runnable onAbort) throws InterruptedException {
     while (!claimsNoMore.getAsBoolean()) {
       try {
         ClaimJobResponse answer = client.claimJobWith(request);
@@ -110,6 +114,7 @@ final class Claims {
         }
       }
     }
+    onAbort.run();
     takeBack(request);
     throw new InterruptedException("closing");
   }
@@ -124,8 +129,13 @@ final class Claims {
   private void takeBack(ClaimJobRequest request) {
     Thread.interrupted();
     try {
-      for (Job job : client.withinOneTimeout().claimJob(request.waitSeconds(0).maxJobs(1).maxJobsAhead(null))) {
-        release(held(job, false));
+      List<Claim> claims = client.withinOneTimeout().claimJob(request.waitSeconds(0).maxJobs(1).maxJobsAhead(null)).stream()
+          .map(job -> held(job, false)).toList();
+      if (claims.size() > 1) {
+        releaseConcurrently.accept(claims);
+      } else {
+        // A slot's request for its next job can end after the pool for releases has shut down.
+        claims.forEach(this::release);
       }
     } catch (AgwpException unreachable) {
       if (Thread.interrupted()) {

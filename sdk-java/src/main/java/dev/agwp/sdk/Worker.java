@@ -6,6 +6,7 @@ import dev.agwp.sdk.nullness.Nullable;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -57,7 +58,7 @@ public final class Worker implements AutoCloseable {
     WorkerListener guarded = new GuardedListener(listener);
     Reports reports = new Reports(client, options.leaseSeconds());
     heartbeats = new Heartbeats(client, options.leaseSeconds());
-    claims = new Claims(client, options, guarded, reports, heartbeats, this::claimsNoMore);
+    claims = new Claims(client, options, guarded, reports, heartbeats, this::claimsNoMore, this::releaseAndWait);
     window = new AdaptiveWindow(options.concurrency(), System::nanoTime);
     Batching batching = new Batching(options.concurrency(), options.prefetch(), options.maxPendingReports(), window);
     reportQueue = new ReportQueue(batching.reportQueueSize(), this::reportEnded);
@@ -275,11 +276,20 @@ public final class Worker implements AutoCloseable {
       logStopped(fatal);
       throw fatal;
     } finally {
-      pipeline.stop();
-      pipeline.removeWaiting().forEach(this::releaseLater);
+      stopPipeline();
       releasers.shutdown();
       end();
     }
+  }
+
+  private void stopPipeline() {
+    pipeline.stop();
+    pipeline.removeWaiting().forEach(this::releaseLater);
+  }
+
+  private void releaseAndWait(List<Claim> unstarted) {
+    CompletableFuture.allOf(unstarted.stream().map(claim -> CompletableFuture.runAsync(() -> attempts.release(claim), releasers))
+        .toArray(CompletableFuture<?>[]::new)).join();
   }
 
   private void releaseLater(Claim unstarted) {
@@ -292,7 +302,7 @@ public final class Worker implements AutoCloseable {
       awaitResumed();
       demand = pipeline.awaitDemand();
     } while (paused && !closing);
-    List<Claim> claimed = claims.claim(demand);
+    List<Claim> claimed = claims.claim(demand, this::stopPipeline);
     boolean hasJobsAhead = claimed.size() > demand.now();
     pipeline.add(claimed, hasJobsAhead);
     releaseAheadIfPaused();
@@ -366,7 +376,7 @@ public final class Worker implements AutoCloseable {
     try {
       while (!closing) {
         awaitResumed();
-        List<Claim> claimed = claims.claim(new Demand(1, 0));
+        List<Claim> claimed = claims.claim(new Demand(1, 0), () -> {});
         if (!claimed.isEmpty()) {
           return one(claimed.get(0));
         }

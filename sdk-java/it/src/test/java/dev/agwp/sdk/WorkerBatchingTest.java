@@ -13,6 +13,7 @@ import dev.agwp.sdk.testing.FaultProxy.Seen;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -115,6 +116,36 @@ final class WorkerBatchingTest extends WorkerOnServer {
     assertThat(handled).hasSizeBetween(pauseAt, pauseAt + 1);
     worker.resume();
     assertAllSucceededInOneAttempt(jobs);
+  }
+
+  @Test
+  void close_releases_waiting_jobs_and_those_of_an_aborted_claim_concurrently() {
+    enqueueBatch(4, new EnqueueJobRequest());
+    CountDownLatch releases = new CountDownLatch(8);
+    proxy.faults(request -> {
+      if (CLAIM.test(request) && seen(CLAIM).size() == 2) {
+        enqueueBatch(4, new EnqueueJobRequest());
+      } else if (request.line().contains("/release ")) {
+        releases.countDown();
+        awaitLatch(releases);
+      }
+      return Fault.PASS;
+    });
+    CountDownLatch secondClaim = new CountDownLatch(1);
+    proxy.beforeAnswers(request -> {
+      if (CLAIM.test(request) && seen(CLAIM).size() == 2) {
+        secondClaim.countDown();
+        awaitLatch(releases);
+      }
+    });
+    run(builder(60).prefetch(10).handler(this::workUntilFinish));
+    awaitLatch(secondClaim);
+    await().until(() -> handled.size() == 1);
+
+    worker.close();
+
+    assertThat(heard).hasSize(8).allMatch(event -> event.startsWith("released "));
+    assertThat(seen(request -> request.line().contains("/release "))).hasSize(8);
   }
 
   /** No report is acknowledged until every handler has run, so that the reports accumulate. */
