@@ -30,6 +30,7 @@ def add_worker_options(parser: argparse.ArgumentParser) -> None:
     add("--queue", action="append", dest="queues", metavar="NAME", help="Claim only from this queue. Repeatable (default: all queues).")
     add("--label", help="Worker label, which must be unique among concurrent workers (default: host name, process ID and a random suffix).")
     add("--concurrency", type=int, default=1, metavar="N", help="Number of jobs that run concurrently, 1..1000 (default: 1).")
+    add("--no-batching", action="store_true", help="Claim only for free slots, and wait for each acknowledgement (default: batch quick jobs).")
     add("--lease", type=int, default=60, metavar="SECONDS", help="Time until a claim expires without a heartbeat, 1..86400 (default: 60).")
     add("--grace", "--drain", type=_seconds, default=10, metavar="DURATION", help="Time for running jobs to finish after a signal (default: 10s).")
     add("--exit-when-empty", action="store_true", help="Exit when no job is running or claimable (default: keep running).")
@@ -47,7 +48,7 @@ def run_worker(options: argparse.Namespace, client: Client, queues: Sequence[str
         raise ValueError(f"there is no handler for the queue {unknown[0]!r}; choose from {', '.join(queues)}")
     label = _unique_label() if options.label is None else options.label
     settings: dict[str, Any] = {"concurrency": options.concurrency, "lease_seconds": options.lease, "grace": options.grace}
-    if not batching:
+    if options.no_batching or not batching:
         settings.update(prefetch=0, max_pending_reports=0)
     worker: Worker | AsyncWorker
     if is_async(handler):

@@ -12,7 +12,7 @@ import unittest
 from pathlib import Path
 
 import agwp
-from support import SERVER, Stub, a_job, a_queue, eventually, problem
+from support import SERVER, Proxy, Stub, a_job, a_queue, eventually, problem
 
 APPLICATION = """
 import os
@@ -74,6 +74,13 @@ class WorkerCommandTest(unittest.TestCase):
         self.assertRegex(passed.pop("@timestamp"), r"^\d{4}-.*\.\d{3}Z$")
         fields = {"job_id": job_id, "queue": self.queue, "type": "echo"}
         self.assertEqual({"level": "INFO", "logger_name": "agwp", "message": f"job {job_id} (echo) passed", **fields}, passed)
+
+    def test_no_batching_claims_nothing_ahead(self) -> None:
+        jobs = [a_job(self.client, self.queue, type="echo", payload={}) for _ in range(20)]
+        with Proxy() as proxy:
+            self.log_of(self.start("app:make_async", "--server", proxy.url, "--exit-when-empty", "--no-batching"), 0)
+        self.assertEqual({"succeeded"}, {self.client.get_job(job).state for job in jobs})
+        self.assertNotIn("max_jobs_ahead", str(proxy.seen))
 
     def test_the_queues_are_not_empty_while_a_job_runs(self) -> None:
         running = self.waiting_job("done")

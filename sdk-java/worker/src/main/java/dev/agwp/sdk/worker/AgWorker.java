@@ -94,6 +94,10 @@ final class AgWorker implements Callable<Integer> {
       description = "Number of jobs to run concurrently, 1..1000 (default: ${DEFAULT-VALUE}).")
   private int concurrency;
 
+  @Option(names = "--no-batching",
+      description = "Claim only for free slots, and wait for the acknowledgement of each result (default: batch while jobs are quick).")
+  private boolean noBatching;
+
   @Option(names = "--require-fencing",
       description = "Release claimed jobs and exit with 4 unless the server checks fencing tokens (default: send the "
           + "tokens whether or not the server checks them).")
@@ -260,6 +264,9 @@ final class AgWorker implements Callable<Integer> {
         // A stack trace would bypass --no-log and the masking of secrets.
         .logStackTraces(false)
         .listener(progress);
+    if (noBatching) {
+      worker.prefetch(0).maxPendingReports(0);
+    }
     return requireFencing ? worker.requireFencing() : worker;
   }
 
