@@ -5,11 +5,13 @@ import { receiveMessageOnPort, workerData } from 'node:worker_threads';
 import { againInMs, RAN_OUT } from './claim.js';
 // Not at its first use: by then a handler may have taken all file descriptors.
 import { AgwpClient, LenientClient } from '../client.js';
-import { askedMs, LostClaim } from '../errors.js';
+import { LostClaim } from '../errors.js';
+import { HeartbeatFallbacks } from './shared.js';
 const MISSED_TICKS_MAX = 2;
 const PER_CALL_MAX = 100;
 const { port, server, caFile, leaseMs, tickMs } = workerData;
 const claims = new Map();
+const fallbacks = new HeartbeatFallbacks();
 let token;
 let client;
 // Each thread has a monotonic clock of its own. By this that of the event loop is ahead at least, so no lease seems longer to it than it is.
@@ -63,7 +65,11 @@ async function beatTogether(batch) {
         batch.forEach((claim, i) => record(claim, sentMs, results[i]?.error));
     }
     catch (problem) {
-        batch.forEach((claim) => (askedMs(problem) > 0 ? record(claim, sentMs, problem) : void beat(claim)));
+        for (const claim of batch) {
+            if (!fallbacks.tryStart(problem, () => beat(claim))) {
+                record(claim, sentMs, problem);
+            }
+        }
     }
 }
 // Each alone, which every server takes.

@@ -7,7 +7,7 @@ import { StandIn } from './stand-in.js';
 /**
  * Sends the heartbeats of a worker's claims. One that is due takes along those that are due soon, in one call, and none ever waits for
  * another: a call for many that gets no answer, or is refused as a whole, is followed at once by one for each, unless the server has
- * asked for time.
+ * asked for time. Claims beyond the limit of `HeartbeatFallbacks` are retried in a later batch.
  */
 export declare class Heartbeats {
     #private;

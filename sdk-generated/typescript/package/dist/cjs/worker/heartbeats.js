@@ -3,14 +3,13 @@
 "use strict";
 Object.defineProperty(exports, "__esModule", { value: true });
 exports.Heartbeats = void 0;
-const errors_js_1 = require("../errors.js");
 const shared_js_1 = require("./shared.js");
 const stand_in_js_1 = require("./stand-in.js");
 const PER_CALL_MAX = 100;
 /**
  * Sends the heartbeats of a worker's claims. One that is due takes along those that are due soon, in one call, and none ever waits for
  * another: a call for many that gets no answer, or is refused as a whole, is followed at once by one for each, unless the server has
- * asked for time.
+ * asked for time. Claims beyond the limit of `HeartbeatFallbacks` are retried in a later batch.
  */
 class Heartbeats {
     client;
@@ -18,6 +17,7 @@ class Heartbeats {
     failed;
     standIn;
     #waiting = new Set();
+    #fallbacks = new shared_js_1.HeartbeatFallbacks();
     #aheadMs;
     #callsForMany;
     constructor(client, leaseSeconds,
@@ -62,7 +62,11 @@ class Heartbeats {
         }
         catch (refused) {
             this.#callsForMany.refused(refused);
-            claims.forEach((each) => ((0, errors_js_1.askedMs)(refused) > 0 ? each.told(sentMs, refused) : void each.beat()));
+            for (const each of claims) {
+                if (!this.#fallbacks.tryStart(refused, () => each.beat())) {
+                    each.told(sentMs, refused);
+                }
+            }
         }
     }
 }

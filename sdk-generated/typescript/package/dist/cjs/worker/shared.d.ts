@@ -11,12 +11,18 @@ export declare class CallsForMany {
     get areTried(): boolean;
     refused(refusal: unknown): void;
 }
+/** Limits the concurrent single heartbeats after transient failures of batches, because a worker may hold thousands of claims. */
+export declare class HeartbeatFallbacks {
+    #private;
+    /** Starts a single heartbeat, or returns false if the claim must be retried in a later batch. */
+    tryStart(batchError: unknown, beat: () => Promise<void>): boolean;
+}
 /** What batching needs to know about a report. */
 export interface ReportTraits {
     /** The approximate size of the report as JSON. */
     readonly bytes: number;
     readonly claimsNext: boolean;
-    /** Whether the report starts a request immediately, unless `URGENT_CALLS_MAX` are in flight. */
+    /** Whether the report starts a request immediately, unless `URGENT_CALLS_MAX` requests with urgent reports are in flight. */
     readonly isUrgent: boolean;
 }
 /**

@@ -2,7 +2,7 @@
 
 "use strict";
 Object.defineProperty(exports, "__esModule", { value: true });
-exports.SharedCalls = exports.CallsForMany = void 0;
+exports.SharedCalls = exports.HeartbeatFallbacks = exports.CallsForMany = void 0;
 const errors_js_1 = require("../errors.js");
 const PER_CALL_MAX = 1_000;
 const CLAIMS_PER_CALL_MAX = 100;
@@ -14,6 +14,7 @@ const DOUBLED_MAX = 3;
 /** Lets the reports of quick single-attempt jobs share requests. */
 const URGENT_CALLS_MAX = 2;
 const LEASES_WITHOUT = 2;
+const HEARTBEAT_FALLBACKS_MAX = 100;
 /** Whether a call for many is worth a try. A 1.0.0 server has none; after two leases it may have been upgraded. */
 class CallsForMany {
     leaseSeconds;
@@ -31,6 +32,20 @@ class CallsForMany {
     }
 }
 exports.CallsForMany = CallsForMany;
+/** Limits the concurrent single heartbeats after transient failures of batches, because a worker may hold thousands of claims. */
+class HeartbeatFallbacks {
+    #inFlight = 0;
+    /** Starts a single heartbeat, or returns false if the claim must be retried in a later batch. */
+    tryStart(batchError, beat) {
+        if ((0, errors_js_1.askedMs)(batchError) > 0 || ((0, errors_js_1.mayPass)(batchError) && this.#inFlight >= HEARTBEAT_FALLBACKS_MAX)) {
+            return false;
+        }
+        this.#inFlight++;
+        void beat().finally(() => this.#inFlight--);
+        return true;
+    }
+}
+exports.HeartbeatFallbacks = HeartbeatFallbacks;
 /**
  * Sends reports of one kind, those that wait at the same moment in one call (ADR-0030). One that finds none under way is sent at once; those
  * that come meanwhile go together when it is answered, or after 10 ms: none waits for the lost answer to another.
@@ -42,6 +57,7 @@ class SharedCalls {
     fallbacks;
     #waiting = [];
     #sending = 0;
+    #sendingUrgent = 0;
     #isScheduled = false;
     constructor(one, many, callsForMany, fallbacks) {
         this.one = one;
@@ -57,7 +73,7 @@ class SharedCalls {
         return new Promise((resolve, reject) => {
             const mine = { report, traits, resolve, reject };
             this.#waiting.push(mine);
-            if (this.#sending === 0 || (traits.isUrgent && this.#sending < URGENT_CALLS_MAX)) {
+            if (this.#sending === 0 || (traits.isUrgent && this.#sendingUrgent < URGENT_CALLS_MAX)) {
                 this.#begin();
             }
             else if (this.#waiting.length === 1) {
@@ -88,9 +104,12 @@ class SharedCalls {
         setImmediate(async () => {
             this.#isScheduled = false;
             const reports = this.#takeBatch();
+            const urgent = reports.some((each) => each.traits.isUrgent) ? 1 : 0;
+            this.#sendingUrgent += urgent;
             this.#goOn();
             await this.#sendTogether(reports);
             this.#sending--;
+            this.#sendingUrgent -= urgent;
             this.#goOn();
         });
     }

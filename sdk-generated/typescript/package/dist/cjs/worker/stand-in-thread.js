@@ -8,10 +8,12 @@ const claim_js_1 = require("./claim.js");
 // Not at its first use: by then a handler may have taken all file descriptors.
 const client_js_1 = require("../client.js");
 const errors_js_1 = require("../errors.js");
+const shared_js_1 = require("./shared.js");
 const MISSED_TICKS_MAX = 2;
 const PER_CALL_MAX = 100;
 const { port, server, caFile, leaseMs, tickMs } = node_worker_threads_1.workerData;
 const claims = new Map();
+const fallbacks = new shared_js_1.HeartbeatFallbacks();
 let token;
 let client;
 // Each thread has a monotonic clock of its own. By this that of the event loop is ahead at least, so no lease seems longer to it than it is.
@@ -65,7 +67,11 @@ async function beatTogether(batch) {
         batch.forEach((claim, i) => record(claim, sentMs, results[i]?.error));
     }
     catch (problem) {
-        batch.forEach((claim) => ((0, errors_js_1.askedMs)(problem) > 0 ? record(claim, sentMs, problem) : void beat(claim)));
+        for (const claim of batch) {
+            if (!fallbacks.tryStart(problem, () => beat(claim))) {
+                record(claim, sentMs, problem);
+            }
+        }
     }
 }
 // Each alone, which every server takes.
