@@ -169,6 +169,19 @@ test('a_rejected_token_exits_with_4', NODE_ONLY, async (t) => {
   assert.notEqual(first.worker, second.worker);
 });
 
+test('no_batching_claims_a_job_only_when_the_previous_one_has_finished', NODE_ONLY, async (t) => {
+  const queue = aQueue();
+  const { jobs } = await client.enqueueJobs({ jobs: Array.from({ length: 40 }, () => ({ queue })) });
+  start(t, 'default.mjs --no-batching', { QUEUE: queue });
+
+  let previousEnd = 0;
+  for (const { jobId } of jobs) {
+    const { claimedAt, finishedAt } = await client.awaitJob(jobId, { timeoutSeconds: 30 });
+    assert.ok(Number(claimedAt) >= previousEnd);
+    previousEnd = Number(finishedAt);
+  }
+});
+
 test('an_invalid_option_module_or_export_exits_with_2', NODE_ONLY, async (t) => {
   for (const [args, message] of [
     ['', 'specify one module, such as ./jobs.js or ./jobs.js:router\n'],

@@ -24,6 +24,8 @@ ES or CommonJS module. EXPORT defaults to router, or else the default export.
                           Default: host name, process ID and a random suffix.
   --concurrency N         Number of jobs to run concurrently, 1..1000.
                           Default: 1.
+  --no-batching           Claim only for free slots, and wait for each
+                          acknowledgement. Default: batch quick jobs.
   --lease SECONDS         Time until a claim expires without a heartbeat,
                           1..86400. Default: 60.
   --drain DURATION        Time for running jobs to finish after a signal, such
@@ -50,6 +52,7 @@ const OPTIONS = {
   queue: { type: 'string', multiple: true },
   label: { type: 'string' },
   concurrency: { type: 'string' },
+  'no-batching': { type: 'boolean' },
   lease: { type: 'string' },
   drain: { type: 'string' },
   grace: { type: 'string' },
@@ -85,6 +88,7 @@ export function parseOptions(args: string[]) {
       concurrency: positiveInteger('--concurrency', values.concurrency ?? '1', 1_000),
       leaseSeconds: positiveInteger('--lease', values.lease ?? '60', DAY_SECONDS),
       graceSeconds: values.grace === undefined ? seconds('--drain', values.drain ?? '10s') : seconds('--grace', values.grace),
+      ...(values['no-batching'] ? { prefetch: 0, maxPendingReports: 0 } : {}),
     },
     // Called after the import of the module, which may load a .env file.
     newClient: () => newClient(values),
