@@ -117,9 +117,17 @@ def contract_diff(site: Site, count: int) -> None:
         return {"$ref": f"#/components/schemas/S{number % count}"}
 
     for name, limit in (("before", 500), ("after", 100)):
-        schemas = {f"S{i}": {"type": "object", "properties": {
-            **{f"field{j}": {"type": "string", "maxLength": limit if (i % 10, j) == (0, 0) else 50} for j in range(10)},
-            "owner": reference(i // 2), "items": {"type": "array", "items": reference(i * 7 + 1)}}} for i in range(count)}
+        schemas = {
+            f"S{i}": {
+                "type": "object",
+                "properties": {
+                    **{f"field{j}": {"type": "string", "maxLength": limit if (i % 10, j) == (0, 0) else 50} for j in range(10)},
+                    "owner": reference(i // 2),
+                    "items": {"type": "array", "items": reference(i * 7 + 1)},
+                },
+            }
+            for i in range(count)
+        }
         bodies = [{"description": "An item.", "content": {"application/json": {"schema": reference(i)}}} for i in range(count)]
         paths = {f"/items{i}": {"post": {"operationId": f"add{i}", "requestBody": body, "responses": {"200": body}}} for i, body in enumerate(bodies)}
         document = {"openapi": "3.0.3", "info": {"title": "Shop", "version": "1"}, "paths": paths, "components": {"schemas": schemas}}
@@ -140,13 +148,20 @@ SIZED = [
     ("agwp jobs show, by a short ID", "job", HISTORY, command("agwp jobs show {}", short_id)),
     ("agwp jobs show, with steps and children", "step", (10, 500), command("agwp jobs show {}", data.job_with_steps)),
     ("agwp jobs log", "KiB", LOG_KIB, command("agwp jobs log {}", data.job_with_log)),
-    ("agwp jobs artifacts, one file", "MiB", (1, 32),
-     command("agwp jobs artifacts {} -o {new}", lambda s, n: data.job_with_artifacts(s, 1, n * MIB))),
-    ("agwp jobs artifacts, files of 2 KB", "file", (10, 500),
-     command("agwp jobs artifacts {} -o {new}", lambda s, n: data.job_with_artifacts(s, n, 2000))),
+    (
+        "agwp jobs artifacts, one file",
+        "MiB",
+        (1, 32),
+        command("agwp jobs artifacts {} -o {new}", lambda s, n: data.job_with_artifacts(s, 1, n * MIB)),
+    ),
+    (
+        "agwp jobs artifacts, files of 2 KB",
+        "file",
+        (10, 500),
+        command("agwp jobs artifacts {} -o {new}", lambda s, n: data.job_with_artifacts(s, n, 2000)),
+    ),
     ("agwp jobs cancel", "job", (10, 5000), command("agwp jobs cancel --yes --queue {}", data.backlog)),
-    ("agwp jobs cancel, by IDs", "job", (1, 500),
-     command("agwp jobs cancel {}", lambda s, n: " ".join(data.enqueue(s, data.requests(s.name(), n))))),
+    ("agwp jobs cancel, by IDs", "job", (1, 500), command("agwp jobs cancel {}", lambda s, n: " ".join(data.enqueue(s, data.requests(s.name(), n))))),
     ("agwp jobs retry", "job", (10, 5000), command("agwp jobs retry --yes --queue {}", dead_jobs)),
     ("agwp jobs move", "job", (10, 5000), command("agwp jobs move --yes --priority 5 --queue {}", data.backlog)),
     ("agwp jobs release --delay", "job", (10, 500), command("agwp jobs release --yes --delay 1h --queue {}", claimed_jobs)),
@@ -194,5 +209,7 @@ CONSTANT = [
     ("agwp-server attestation verify", command("agwp-server attestation verify {} --key worker.pub", attestation_file)),
 ]
 
-ROWS = [*(Row(feature, "Command", measure) for feature, measure in CONSTANT),
-        *(Row(feature, "Command", measure, unit, sizes) for feature, unit, sizes, measure in SIZED)]
+ROWS = [
+    *(Row(feature, "Command", measure) for feature, measure in CONSTANT),
+    *(Row(feature, "Command", measure, unit, sizes) for feature, unit, sizes, measure in SIZED),
+]

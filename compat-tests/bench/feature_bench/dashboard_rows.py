@@ -47,8 +47,18 @@ def browser(site: Site) -> tuple[str, str]:
         raise Skipped("Chromium or its driver is not installed")
     _, line = site.resources.enter_context(site.started("started successfully", "chromedriver", "--port=0"))
     url = f"http://127.0.0.1:{re.findall(r'port ([0-9]+)', line)[0]}"
-    arguments = ["--headless=new", "--disable-dev-shm-usage", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-                 "--disable-component-update", "--disable-sync", "--window-size=1440,900", *(["--no-sandbox"] if os.getuid() == 0 else [])]
+    arguments = [
+        "--headless=new",
+        "--disable-dev-shm-usage",
+        "--disable-gpu",
+        "--disable-quic",
+        "--no-first-run",
+        "--disable-background-networking",
+        "--disable-component-update",
+        "--disable-sync",
+        "--window-size=1440,900",
+        *(["--no-sandbox"] if os.getuid() == 0 else []),
+    ]
     options = {"goog:chromeOptions": {"binary": chromium, "args": arguments}, "timeouts": {"script": (TIMEOUT_SECONDS - 10) * 1000}}
     session = f"/session/{Http(url).post('/session', capabilities={'alwaysMatch': options})['value']['sessionId']}"
     site.resources.callback(lambda: Http(url).call("DELETE", session))
@@ -75,20 +85,23 @@ def page(address: str, argument: Callable[[Site, int], object]) -> Callable[[Sit
     return measure
 
 
-ROWS = [Row(feature, "Dashboard", measure, unit, sizes) for feature, unit, sizes, measure in [
-    ("Overview", "queue", (5, 200), page("queues", data.queues)),
-    ("Queue", "job", HISTORY, page("queues/{}", data.history)),
-    ("Gates", "gate", (5, 100), page("gates", data.gates)),
-    ("Gate", "check", (10, 1000), page("gates/{}", data.wide_gate)),
-    ("Insights", "gate", (5, 100), page("insights", data.gates)),
-    ("Jobs", "job", HISTORY, page("jobs?queue={}", data.history)),
-    ("Jobs, searched by text", "job", HISTORY, page("jobs?queue={}&words=timed+out", data.history)),
-    ("Job with a log", "KiB", LOG_KIB, page("jobs/{}", data.job_with_log)),
-    ("Job with artifacts", "file", (10, 500), page("jobs/{}", lambda s, n: data.job_with_artifacts(s, n, 2000))),
-    ("Job with steps and children", "step", (10, 500), page("jobs/{}", data.job_with_steps)),
-    ("Workers", "worker", (5, 200), page("workers", data.workers)),
-    ("Schedules", "schedule", (5, 200), page("schedules", data.schedules)),
-    ("Webhooks", "webhook", (2, 100), page("webhooks", data.webhooks)),
-    ("Leases", "lease", (10, 500), page("leases?repo={}", data.shared_leases)),
-    ("Audit log", "event", HISTORY, page("audit", data.events)),
-]]
+ROWS = [
+    Row(feature, "Dashboard", measure, unit, sizes)
+    for feature, unit, sizes, measure in [
+        ("Overview", "queue", (5, 200), page("queues", data.queues)),
+        ("Queue", "job", HISTORY, page("queues/{}", data.history)),
+        ("Gates", "gate", (5, 100), page("gates", data.gates)),
+        ("Gate", "check", (10, 1000), page("gates/{}", data.wide_gate)),
+        ("Insights", "gate", (5, 100), page("insights", data.gates)),
+        ("Jobs", "job", HISTORY, page("jobs?queue={}", data.history)),
+        ("Jobs, searched by text", "job", HISTORY, page("jobs?queue={}&words=timed+out", data.history)),
+        ("Job with a log", "KiB", LOG_KIB, page("jobs/{}", data.job_with_log)),
+        ("Job with artifacts", "file", (10, 500), page("jobs/{}", lambda s, n: data.job_with_artifacts(s, n, 2000))),
+        ("Job with steps and children", "step", (10, 500), page("jobs/{}", data.job_with_steps)),
+        ("Workers", "worker", (5, 200), page("workers", data.workers)),
+        ("Schedules", "schedule", (5, 200), page("schedules", data.schedules)),
+        ("Webhooks", "webhook", (2, 100), page("webhooks", data.webhooks)),
+        ("Leases", "lease", (10, 500), page("leases?repo={}", data.shared_leases)),
+        ("Audit log", "event", HISTORY, page("audit", data.events)),
+    ]
+]

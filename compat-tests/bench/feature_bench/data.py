@@ -156,8 +156,9 @@ def gate(site: Site, checks: int) -> str:
     """Returns the commit of a new, finished gate. Its checks form two layers, and one in 25 fails."""
     queue, gate_id, commit = "checks-of-api", hashlib.md5(site.name().encode()).hexdigest(), hashlib.sha1(site.name().encode()).hexdigest()
     half = checks // 2
-    definitions: list[Json] = [{"name": f"check-{i}", "queue": queue, **({"after": [f"check-{i - half}"]} if half <= i < 2 * half else {})}
-                               for i in range(checks)]
+    definitions: list[Json] = [
+        {"name": f"check-{i}", "queue": queue, **({"after": [f"check-{i - half}"]} if half <= i < 2 * half else {})} for i in range(checks)
+    ]
     site.api.post("/v1/gates", gate_id=gate_id, commit=commit, repository="acme/shop", branch="main", subject_line="Change", checks=definitions)
     enqueue(site, [{**check, "subject": f"gitCommit:{commit}", "labels": [f"gate={gate_id}"]} for check in definitions])
     failing = {check["name"] for check in definitions[:half:-25]}
@@ -252,6 +253,10 @@ def sign(site: Site, statement: bytes) -> bytes:
 
 
 def attestation(site: Site, subject: str) -> Json:
-    statement = {"_type": "https://in-toto.io/Statement/v1", "subject": [{"digest": {"sha256": subject.removeprefix("sha256:")}}],
-                 "predicateType": "https://example.com/review/v1", "predicate": {"result": "PASSED"}}
+    statement = {
+        "_type": "https://in-toto.io/Statement/v1",
+        "subject": [{"digest": {"sha256": subject.removeprefix("sha256:")}}],
+        "predicateType": "https://example.com/review/v1",
+        "predicate": {"result": "PASSED"},
+    }
     return {"media_type": "application/vnd.dsse.envelope.v1+json", "body": encode(sign(site, json.dumps(statement).encode()))}

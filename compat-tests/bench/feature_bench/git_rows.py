@@ -118,12 +118,14 @@ def timestamp(text: str) -> float:
 
 
 def artifacts(files: int, size: int) -> Json:
-    return {"build": {"run": f"mkdir dist && head -c {files * size} /dev/urandom | split -a 4 -b {size} - dist/", "artifacts": ["dist"]},
-            "test": {"run": "test -s dist/aaaa", "after": ["build"]}}
+    return {
+        "build": {"run": f"mkdir dist && head -c {files * size} /dev/urandom | split -a 4 -b {size} - dist/", "artifacts": ["dist"]},
+        "test": {"run": "test -s dist/aaaa", "after": ["build"]},
+    }
 
 
 def test_report(tests: int) -> Json:
-    cases = f"seq -f '<testcase classname=\"shop.CartTest\" name=\"total_%g\" time=\"0.1\"/>' {tests}"
+    cases = f'seq -f \'<testcase classname="shop.CartTest" name="total_%g" time="0.1"/>\' {tests}'
     return {"unit": {"run": f"{{ echo '<testsuite>'; {cases}; echo '</testsuite>'; }} > junit.xml", "junit": "junit.xml"}}
 
 

@@ -16,8 +16,14 @@ from typing import Any
 from . import data
 from .site import TIMEOUT_SECONDS, Failed, Json, Row, Site, Skipped, require
 
-INTERFACES = {"java": "Java SDK", "kotlin": "Kotlin SDK", "python": "Python SDK", "typescript": "TypeScript SDK", "go": "Go SDK",
-              "rust": "Rust SDK (debug build)"}
+INTERFACES = {
+    "java": "Java SDK",
+    "kotlin": "Kotlin SDK",
+    "python": "Python SDK",
+    "typescript": "TypeScript SDK",
+    "go": "Go SDK",
+    "rust": "Rust SDK (debug build)",
+}
 FAILURES = ("refused", "invalid", "missing", "step_error", "lost", "exited")
 
 
@@ -27,8 +33,9 @@ class Driver:
         self.events: queue.Queue[Json] = queue.Queue()
         self.log = site.directory / site.name("driver")
         with self.log.open("w") as errors:
-            self.process = subprocess.Popen(command, cwd=directory, env=site.environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-                                            stderr=errors)
+            self.process = subprocess.Popen(
+                command, cwd=directory, env=site.environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=errors
+            )
         site.resources.callback(self.process.wait)
         site.resources.callback(self.process.kill)
         threading.Thread(target=self.read, daemon=True).start()
@@ -148,11 +155,15 @@ def through(language: str, measure: Callable[[Site, Driver, int], None]) -> Call
     return with_driver
 
 
-ROWS = [Row(feature, interface, through(language, measure), unit, sizes) for feature, unit, sizes, measure in [
-    ("Enqueue in batches", "job", (100, 3000), enqueue),
-    ("List jobs", "job", data.HISTORY, list_jobs),
-    ("Write a log", "KiB", (10, 4000), write_log),
-    ("Read a log", "KiB", data.LOG_KIB, read_log),
-    ("Run steps", "step", (10, 200), steps),
-    ("Run children and wait for them", "job", (10, 1000), children),
-] for language, interface in INTERFACES.items()]
+ROWS = [
+    Row(feature, interface, through(language, measure), unit, sizes)
+    for feature, unit, sizes, measure in [
+        ("Enqueue in batches", "job", (100, 3000), enqueue),
+        ("List jobs", "job", data.HISTORY, list_jobs),
+        ("Write a log", "KiB", (10, 4000), write_log),
+        ("Read a log", "KiB", data.LOG_KIB, read_log),
+        ("Run steps", "step", (10, 200), steps),
+        ("Run children and wait for them", "job", (10, 1000), children),
+    ]
+    for language, interface in INTERFACES.items()
+]

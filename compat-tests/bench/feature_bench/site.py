@@ -131,8 +131,9 @@ class Site:
         return f"{prefix}{next(self.numbers)}"
 
     def run(self, *command: str, cwd: Path | None = None, stdin: bytes = b"", statuses: tuple[int, ...] = (0,)) -> bytes:
-        done = subprocess.run(command, cwd=cwd or self.directory, env=self.environment, input=stdin, capture_output=True, timeout=TIMEOUT_SECONDS,
-                              check=False)
+        done = subprocess.run(
+            command, cwd=cwd or self.directory, env=self.environment, input=stdin, capture_output=True, timeout=TIMEOUT_SECONDS, check=False
+        )
         require(done.returncode in statuses, f"{' '.join(command[:4])} exited with {done.returncode}: {(done.stdout + done.stderr)[-800:]!r}")
         return done.stdout
 
@@ -154,8 +155,18 @@ class Site:
     def started(self, ready: str, *command: str, cwd: Path | None = None) -> Iterator[tuple[int, str]]:
         """Runs a program in the background. Yields its process ID, and the first line of its output that contains `ready`."""
         log = self.directory / self.name("log")
-        with log.open("w") as output, subprocess.Popen(command, cwd=cwd or self.directory, env=self.environment, stdin=subprocess.DEVNULL,
-                                                       stdout=output, stderr=output, start_new_session=True) as process:
+        with (
+            log.open("w") as output,
+            subprocess.Popen(
+                command,
+                cwd=cwd or self.directory,
+                env=self.environment,
+                stdin=subprocess.DEVNULL,
+                stdout=output,
+                stderr=output,
+                start_new_session=True,
+            ) as process,
+        ):
             try:
                 wait_until(lambda: ready in log.read_text().rpartition("\n")[0] or process.poll() is not None, f"{command[0]} did not start")
                 require(process.poll() is None, f"{command[0]} exited: {log.read_text()[-800:]}")

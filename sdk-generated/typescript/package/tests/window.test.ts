@@ -25,7 +25,13 @@ test('the_window_opens_after_8_runs_and_is_limited_by_the_recent_runs', () => {
 
 test('the_window_holds_100_ms_of_work_for_each_slot', () => {
   assert.equal(sizeAfter([[500, 10]]), 40);
-  assert.equal(sizeAfter([[500, 10], [1, 170]]), 20);
+  assert.equal(
+    sizeAfter([
+      [500, 10],
+      [1, 170],
+    ]),
+    20,
+  );
   assert.equal(sizeAfter([[2000, 0]]), 1000);
   assert.equal(sizeAfter([[500, 100]]), 0);
 });
