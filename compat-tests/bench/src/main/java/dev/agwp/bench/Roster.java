@@ -19,6 +19,7 @@ import dev.agwp.bench.product.Storage;
 import dev.agwp.bench.product.WorkerJvm;
 import dev.agwp.bench.product.WorkerOptions;
 import dev.agwp.bench.report.Report;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,7 +32,6 @@ final class Roster implements AutoCloseable {
   private static final int FEW = 16;
   private static final int MANY = 64;
   private static final int MOST = 2_000;
-  private static final String SERVER_JAR = "server/app/target/agwp-server.jar";
 
   final List<Row> rows = new ArrayList<>();
   final List<Probe> probes = new ArrayList<>();
@@ -42,7 +42,7 @@ final class Roster implements AutoCloseable {
   /** @param baseline a built checkout of an earlier release */
   Roster(Postgres postgres, Path jar, Path sdkJar, Optional<Path> baseline, boolean quick) {
     Storage onPostgres = Storage.on(postgres);
-    List<Path> jars = Stream.concat(Stream.of(jar), baseline.map(checkout -> checkout.resolve(SERVER_JAR)).stream()).toList();
+    List<Path> jars = Stream.concat(Stream.of(jar), baseline.map(Roster::serverJar).stream()).toList();
     agwp = server("agwp-postgresql", jar, onPostgres);
     Agwp sqlite = server("agwp-sqlite", jar, Storage.SQLITE);
     jvm = jvm(sdkJar);
@@ -87,12 +87,21 @@ final class Roster implements AutoCloseable {
   }
 
   private void addBaseline(Path checkout, Storage storage) {
-    Agwp server = server("agwp-baseline", checkout.resolve(SERVER_JAR), storage);
-    WorkerJvm worker = jvm(checkout.resolve("sdk-java/worker/target/ag-worker.jar"));
+    Agwp server = server("agwp-baseline", serverJar(checkout), storage);
+    WorkerJvm worker = jvm(targetOf(checkout.resolve("sdk-java"), "worker").resolve("ag-worker.jar"));
     Collections.addAll(rows,
         new Row(Report.BASELINE + Report.JAVA_WORKER, MANY, new JvmWorker("Java worker", server, worker, WorkerOptions.DEFAULTS)),
         new Row(Report.BASELINE + "worker-python-16", FEW, ProgramWorker.python(server, checkout)),
         new Row(Report.BASELINE + "agwp-64", MANY, HttpClaims.single(server).contender()));
+  }
+
+  private static Path serverJar(Path checkout) {
+    return targetOf(checkout.resolve("server"), "app").resolve("agwp-server.jar");
+  }
+
+  /** Releases 1.x build their runnable jars in the parent module. */
+  private static Path targetOf(Path parent, String module) {
+    return (Files.isDirectory(parent.resolve(module)) ? parent.resolve(module) : parent).resolve("target");
   }
 
   private Agwp server(String name, Path jar, Storage storage) {
