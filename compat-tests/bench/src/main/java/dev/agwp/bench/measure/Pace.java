@@ -11,6 +11,8 @@ public final class Pace {
   private static final double SPARE = 1.1;
   /** The shortest run that counts, as a share of the requested time. Repeating a slightly short run would double its cost. */
   private static final double ENOUGH = 0.75;
+  /** A run that fits in one batch of results takes almost no time, which says little about the rate. */
+  private static final double GROWTH_MAX = 10;
 
   private double perSecond = PER_SECOND_AT_FIRST;
 
@@ -31,7 +33,7 @@ public final class Pace {
     T did;
     do {
       did = run.of((int) Math.ceil(perSecond * seconds * SPARE));
-      perSecond = did.perSecond();
+      perSecond = Math.min(did.perSecond(), perSecond * GROWTH_MAX);
     } while (did.seconds() < seconds * ENOUGH);
     return did;
   }

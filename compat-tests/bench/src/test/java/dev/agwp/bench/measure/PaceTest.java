@@ -29,6 +29,13 @@ final class PaceTest {
     assertThat(runs).containsExactly(11_000);
   }
 
+  @Test
+  void a_run_that_took_almost_no_time_does_not_make_the_next_one_huge() throws Exception {
+    pace.lasting(20, jobs -> at(runs.isEmpty() ? 1_000_000 : 1_000, jobs));
+
+    assertThat(runs).containsExactly(4_400, 44_000);
+  }
+
   private Result at(double perSecond, int jobs) {
     runs.add(jobs);
     return new Result(jobs, jobs / perSecond);
