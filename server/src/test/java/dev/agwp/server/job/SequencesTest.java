@@ -161,6 +161,7 @@ final class SequencesTest {
     Api api = database.serve();
     String old = api.aQueuedJob(KEY, CANCEL, "\"sequence_version\": 1");
     String latest = api.aQueuedJob(KEY, CANCEL, "\"sequence_version\": 3", "\"unique_key\": \"u\"");
+    awaitSettled(database);
     List<String> before = database.everything();
 
     assertSuperseded(api.post("/v1/jobs", job(KEY, CANCEL, "\"sequence_version\": 2")));
