@@ -27,7 +27,7 @@ public interface HolderMapper {
     return complete(completions, completions.stream().anyMatch(Completion::returnsJob));
   }
 
-  /** @param withDefinition whether the rows have their payloads, options and labels */
+  /** The returned rows have their payloads, options and labels only if {@code withDefinition} is true. */
   List<JobRow> complete(@Param("rows") List<Completion> completions, @Param("withDefinition") boolean withDefinition);
 
   List<JobRow> fail(@Param("rows") List<Failure> failures);
