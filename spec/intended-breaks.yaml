@@ -135,3 +135,11 @@
   findings:
     contract:
       - 'scopes-introduced *'
+
+- reason: Workers with default options complete quick jobs several times as fast.
+  changelog: >-
+    Workers with quick handlers batch adaptively. To turn that off, set `prefetch` and `max_pending_reports` to 0, or pass `--no-batching`.
+  findings:
+    python:
+      - '*.__init__(prefetch) PARAMETER_CHANGED_DEFAULT'
+      - '*.__init__(max_pending_reports) PARAMETER_CHANGED_DEFAULT'
