@@ -369,6 +369,8 @@ final class Stage {
     if (operation.pathParameters().contains("lease_id") && values.containsKey("lease_fencing_token")) {
       body.set("fencing_token", values.get("lease_fencing_token"));
     }
+    // These fields only change how much a response contains, and 1.10.0 ignores them. The conformance scenarios cover each SDK's use of them.
+    body.remove(List.of("max_jobs_ahead", "omit_jobs"));
     if (body.has("checks")) {
       ((ObjectNode) body.at("/checks/0")).remove("after");
       ((ObjectNode) body.at("/checks/1")).putArray("after").add(body.at("/checks/0/name"));
