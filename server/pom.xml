@@ -153,6 +153,12 @@
       <version>${uplot.version}</version>
     </dependency>
     <dependency>
+      <!-- Validates payloads and results against the contracts of queues. -->
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <version>${json-schema-validator.version}</version>
+    </dependency>
+    <dependency>
       <groupId>com.cronutils</groupId>
       <artifactId>cron-utils</artifactId>
       <version>${cron-utils.version}</version>
@@ -206,13 +212,6 @@
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik-engine</artifactId>
       <version>${jqwik.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- Holds every answer of the HTTP tests against the contract. -->
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
-      <version>${json-schema-validator.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -82,6 +82,8 @@ tags:
     description: Enqueue, claim, finish and search jobs.
   - name: Queues
     description: Inspect and configure queues.
+  - name: Contracts
+    description: The schemas of the payloads and results of a queue.
   - name: Logs
     description: The output of each attempt of a job.
   - name: Steps
@@ -136,7 +138,9 @@ paths:
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing.
         permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request.
-        invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+        invalid_argument: |
+          A field is missing, malformed or out of range; `errors` identifies the field.
+          Also returned with `contract_violation` if the job does not fit the queue's contract.
         payload_too_large: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
         already_exists: |
           A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
@@ -456,7 +460,9 @@ paths:
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing.
         permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request.
-        invalid_argument: A job has a malformed field; `errors` identifies it, for example `jobs[3].queue`. Nothing was stored.
+        invalid_argument: |
+          A job has a malformed field; `errors` identifies it, for example `jobs[3].queue`. Nothing was stored.
+          Also returned with `contract_violation` if a job does not fit the queue's contract.
         payload_too_large: A payload exceeds 256 KiB, or the body exceeds 4 MiB. Nothing was stored.
         already_exists: |
           A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
@@ -786,7 +792,9 @@ paths:
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing.
         permission_denied: The credential lacks the `work` scope or access to a queue in the request.
-        invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+        invalid_argument: |
+          A field is missing, malformed or out of range; `errors` identifies the field.
+          Also returned with `contract_violation` if the result does not fit the queue's contract.
         not_found: No job has this ID.
         failed_precondition: |
           The caller does not currently hold the job, the job has finished, a `fencing_token` that the server or the queue requires is
@@ -963,6 +971,7 @@ paths:
           The job is not `dead` or `cancelled`. Also returned with `stale_base` if the job validates an integration whose paths
           have a conflicting change, made either between that integration and its `base`, or later from a `base` older than that
           integration. Integrate the change again.
+          Also returned with `contract_violation` if the job does not fit the queue's contract.
         already_exists: Another unfinished job in this queue has the same `unique_key`.
       parameters:
         - $ref: '#/components/parameters/JobId'
@@ -1004,6 +1013,7 @@ paths:
         failed_precondition: |
           The job has not finished. Also returned with `stale_base` if the job validates an integration whose paths have a conflicting
           change; see retryJob.
+          Also returned with `contract_violation` if the job does not fit the queue's contract.
         already_exists: Another unfinished job in this queue has the same `unique_key`.
       parameters:
         - $ref: '#/components/parameters/JobId'
@@ -1211,6 +1221,7 @@ paths:
         permission_denied: The credential lacks the `work` scope, or the request has children and it lacks the `enqueue` scope or access to their queues.
         invalid_argument: |
           A field is missing, malformed or out of range, `wait` differs from that of the stored step, or a child's sequence rejects the child.
+          Also returned with `contract_violation` if a child does not fit the queue's contract.
         not_found: The job does not exist, or the caller does not currently hold it.
         payload_too_large: The value exceeds 64 KiB, a payload exceeds 256 KiB, or the job would exceed a limit on its steps.
       parameters:
@@ -2195,6 +2206,200 @@ paths:
         default:
           $ref: '#/components/responses/Problem'
 
+  /v1/queues/{queue}/contract:
+    get:
+      operationId: getQueueContract
+      tags: [Contracts]
+      x-scopes: []
+      x-since: 2.0.0
+      summary: Get a queue's contract
+      description: |
+        Returns the OpenAPI document that describes the queue's job types. Any scope allows this call, so that producers and workers can
+        generate their types from the document.
+      x-error-codes:
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential has no scope, or lacks access to the queue.
+        invalid_argument: The `queue` in the path is malformed.
+        not_found: The queue has no contract.
+      parameters:
+        - $ref: '#/components/parameters/QueueName'
+      responses:
+        '200':
+          description: The current contract.
+          headers:
+            X-Request-Id:
+              $ref: '#/components/headers/X-Request-Id'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/QueueContract'
+            application/x-protobuf:
+              schema:
+                $ref: '#/components/schemas/QueueContract'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        default:
+          $ref: '#/components/responses/Problem'
+    post:
+      operationId: setQueueContract
+      tags: [Contracts]
+      x-scopes: [operate]
+      x-since: 2.0.0
+      x-repeat: {always: true}
+      summary: Set or replace a queue's contract
+      description: |
+        Stores the document as a new revision, and creates the queue if it does not exist. From then on, the server validates the payload
+        of each job that enters the queue, and the result of each completion with the outcome `passed`. Setting the current document again
+        changes nothing.
+
+        The call first runs the check of checkQueueContract. It does not compare the document with the previous one:
+        `agwp queues contract set` does that, and reports whom a change breaks.
+      x-error-codes:
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `operate` scope or access to the queue.
+        invalid_argument: A field is malformed, or the document is not a valid contract; `errors` identifies the place.
+        failed_precondition: |
+          The current revision is not `expected_revision` (`stale_revision`), or an unfinished job or a schedule does not fit the document
+          or could not be checked in time (`contract_violation`).
+        payload_too_large: The document exceeds 256 KiB, or the body exceeds 4 MiB.
+      parameters:
+        - $ref: '#/components/parameters/QueueName'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/SetQueueContractRequest'
+          application/x-protobuf:
+            schema:
+              $ref: '#/components/schemas/SetQueueContractRequest'
+      responses:
+        '200':
+          description: The stored contract.
+          headers:
+            X-Request-Id:
+              $ref: '#/components/headers/X-Request-Id'
+            Agwp-Ignored-Fields:
+              $ref: '#/components/headers/Agwp-Ignored-Fields'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/QueueContract'
+            application/x-protobuf:
+              schema:
+                $ref: '#/components/schemas/QueueContract'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '413':
+          $ref: '#/components/responses/PayloadTooLarge'
+        default:
+          $ref: '#/components/responses/Problem'
+
+  /v1/queues/{queue}/contract/check:
+    post:
+      operationId: checkQueueContract
+      tags: [Contracts]
+      x-scopes: [read]
+      x-since: 2.0.0
+      x-repeat: {always: true}
+      summary: Check a contract against a queue's jobs
+      description: |
+        Validates the document, and then the queue's schedules and its queued and claimed jobs against the document. Changes nothing. Jobs
+        are checked from the oldest to the newest, for at most 10 seconds. Dead letters are exempt.
+      x-error-codes:
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `read` scope or access to the queue.
+        invalid_argument: A field is malformed, or the document is not a valid contract; `errors` identifies the place.
+        payload_too_large: The document exceeds 256 KiB, or the body exceeds 4 MiB.
+      parameters:
+        - $ref: '#/components/parameters/QueueName'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/CheckQueueContractRequest'
+          application/x-protobuf:
+            schema:
+              $ref: '#/components/schemas/CheckQueueContractRequest'
+      responses:
+        '200':
+          description: The jobs and schedules that do not fit the document.
+          headers:
+            X-Request-Id:
+              $ref: '#/components/headers/X-Request-Id'
+            Agwp-Ignored-Fields:
+              $ref: '#/components/headers/Agwp-Ignored-Fields'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ContractCheck'
+            application/x-protobuf:
+              schema:
+                $ref: '#/components/schemas/ContractCheck'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '413':
+          $ref: '#/components/responses/PayloadTooLarge'
+        default:
+          $ref: '#/components/responses/Problem'
+
+  /v1/queues/{queue}/contract/remove:
+    post:
+      operationId: removeQueueContract
+      tags: [Contracts]
+      x-scopes: [operate]
+      x-since: 2.0.0
+      x-repeat: {never: true}
+      summary: Remove a queue's contract
+      description: Stops validating the queue's payloads and results, and returns the contract that was removed.
+      x-error-codes:
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `operate` scope or access to the queue.
+        invalid_argument: The `queue` in the path is malformed.
+        not_found: The queue has no contract.
+      parameters:
+        - $ref: '#/components/parameters/QueueName'
+      responses:
+        '200':
+          description: The contract that was removed.
+          headers:
+            X-Request-Id:
+              $ref: '#/components/headers/X-Request-Id'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/QueueContract'
+            application/x-protobuf:
+              schema:
+                $ref: '#/components/schemas/QueueContract'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        default:
+          $ref: '#/components/responses/Problem'
+
   /v1/queue-history:
     get:
       operationId: getQueueHistory
@@ -2808,7 +3013,9 @@ paths:
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing.
         permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request.
-        invalid_argument: A field is malformed, or `cron` or `job` is missing for a new schedule; `errors` identifies the field.
+        invalid_argument: |
+          A field is malformed, or `cron` or `job` is missing for a new schedule; `errors` identifies the field.
+          Also returned with `contract_violation` if the job does not fit the queue's contract.
         payload_too_large: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
       parameters:
         - $ref: '#/components/parameters/ScheduleName'
@@ -2851,7 +3058,9 @@ paths:
         permission_denied: The credential lacks the `enqueue` scope.
         invalid_argument: The `schedule` in the path is malformed.
         not_found: The schedule does not exist, or the credential has no access to its queue.
-        failed_precondition: The stored job template cannot be read and must be set again.
+        failed_precondition: |
+          The stored job template cannot be read and must be set again.
+          Also returned with `contract_violation` if the job does not fit the queue's contract.
       parameters:
         - $ref: '#/components/parameters/ScheduleName'
       responses:
@@ -3642,6 +3851,7 @@ paths:
         invalid_argument: |
           A field is missing, malformed or out of range, a path is invalid or duplicated, the paths exceed the total size limit, or the
           `request_id` was used for a different change; `errors` identifies the field.
+          Also returned with `contract_violation` if the validation job does not fit the queue's contract.
         failed_precondition: |
           A path is not covered by a current lease of the caller, or has changed since `base`; `errors` identifies the first such path and
           `reason` gives the cause. Also returned if `base` is not an integration in this repository. Nothing was stored.
@@ -7335,6 +7545,12 @@ components:
           description: How many sequences of the queue a dead or failed job halts. Absent if there are none. listJobs finds them by `halts_sequence`.
           x-protobuf-index: 30
           x-since: 2.0.0
+        contract_revision:
+          type: integer
+          format: int32
+          description: The revision of the queue's contract. Absent if the queue has none.
+          x-protobuf-index: 31
+          x-since: 2.0.0
       example:
         queue: validate
         paused: false
@@ -7857,6 +8073,215 @@ components:
           x-since: 1.10.0
       example:
         paused: true
+
+    QueueContract:
+      type: object
+      additionalProperties: true
+      description: The job types of a queue, with the schemas of their payloads and results.
+      required: [queue, revision, document, principal, created_at]
+      properties:
+        queue:
+          type: string
+          description: The name of the queue.
+          x-protobuf-index: 1
+          x-since: 2.0.0
+        revision:
+          type: integer
+          format: int32
+          description: The number of this version of the contract. It starts at 1, and a queue never reuses a number.
+          x-protobuf-index: 2
+          x-since: 2.0.0
+        document:
+          type: object
+          additionalProperties: true
+          description: |
+            The OpenAPI document; see SetQueueContractRequest. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+          x-protobuf-data-type: bytes
+          x-protobuf-index: 3
+          x-since: 2.0.0
+        principal:
+          type: string
+          description: The principal that set this revision.
+          x-protobuf-index: 4
+          x-since: 2.0.0
+        created_at:
+          type: string
+          format: date-time
+          description: When this revision was set.
+          x-protobuf-index: 5
+          x-since: 2.0.0
+      example:
+        queue: orders
+        revision: 1
+        document:
+          openapi: 3.1.0
+          info: {title: Orders, version: '1'}
+          paths:
+            /charge:
+              post:
+                requestBody:
+                  content:
+                    application/json:
+                      schema: {type: object, required: [order], properties: {order: {type: string}}}
+                responses:
+                  '200': {description: Charged}
+        principal: local
+        created_at: '2026-12-01T10:00:00.000Z'
+
+    SetQueueContractRequest:
+      type: object
+      description: A contract to store.
+      required: [document]
+      properties:
+        document:
+          type: object
+          additionalProperties: true
+          description: |
+            A self-contained OpenAPI 3.0 or 3.1 document, as a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. Each job
+            type is a path with a `post` operation, such as `/charge`, and the path `/` describes jobs without a type. The request body is the
+            payload. The 200 response, if it has content, is the result. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+          x-protobuf-data-type: bytes
+          x-protobuf-index: 1
+          x-since: 2.0.0
+        expected_revision:
+          type: integer
+          format: int32
+          minimum: 0
+          maximum: 2147483647
+          description: The revision that the document replaces, 0 to 2147483647. Defaults to 0, which means that the queue has no contract.
+          x-server-default: 0
+          x-protobuf-index: 2
+          x-since: 2.0.0
+        force:
+          type: boolean
+          description: |
+            True stores the document without checking the queue's jobs and schedules. Jobs that do not fit stay in the queue, and a schedule
+            that does not fit stops running. Defaults to false.
+          x-server-default: false
+          x-protobuf-index: 3
+          x-since: 2.0.0
+      example:
+        document:
+          openapi: 3.1.0
+          info: {title: Orders, version: '1'}
+          paths:
+            /charge:
+              post:
+                requestBody:
+                  content:
+                    application/json:
+                      schema: {type: object, required: [order], properties: {order: {type: string}}}
+                responses:
+                  '200': {description: Charged}
+
+    CheckQueueContractRequest:
+      type: object
+      description: A contract to check.
+      required: [document]
+      properties:
+        document:
+          type: object
+          additionalProperties: true
+          description: |
+            The OpenAPI document, as in SetQueueContractRequest: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. In
+            Protobuf, this field contains the UTF-8 bytes of the JSON object.
+          x-protobuf-data-type: bytes
+          x-protobuf-index: 1
+          x-since: 2.0.0
+      example:
+        document:
+          openapi: 3.1.0
+          info: {title: Orders, version: '1'}
+          paths:
+            /charge:
+              post:
+                requestBody:
+                  content:
+                    application/json:
+                      schema: {type: object, required: [order], properties: {order: {type: string}}}
+                responses:
+                  '200': {description: Charged}
+
+    ContractCheck:
+      type: object
+      additionalProperties: true
+      description: How the unfinished jobs and the schedules of a queue fit a document.
+      required: [complete, checked_jobs, invalid_jobs, checked_schedules, invalid_schedules]
+      properties:
+        complete:
+          type: boolean
+          description: False if the time limit ended the check before the newest job.
+          x-protobuf-index: 1
+          x-since: 2.0.0
+        checked_jobs:
+          type: integer
+          format: int32
+          description: How many queued and claimed jobs were checked.
+          x-protobuf-index: 2
+          x-since: 2.0.0
+        invalid_jobs:
+          type: integer
+          format: int32
+          description: How many of the checked jobs do not fit.
+          x-protobuf-index: 3
+          x-since: 2.0.0
+        checked_schedules:
+          type: integer
+          format: int32
+          description: How many schedules were checked.
+          x-protobuf-index: 4
+          x-since: 2.0.0
+        invalid_schedules:
+          type: integer
+          format: int32
+          description: How many of the checked schedules do not fit.
+          x-protobuf-index: 5
+          x-since: 2.0.0
+        violations:
+          type: array
+          description: The first 10 schedules and the first 10 jobs that do not fit. Absent if there are none.
+          items:
+            $ref: '#/components/schemas/ContractViolation'
+          x-protobuf-index: 6
+          x-since: 2.0.0
+      example:
+        complete: true
+        checked_jobs: 12
+        invalid_jobs: 1
+        checked_schedules: 0
+        invalid_schedules: 0
+        violations:
+          - job_id: 019aeb3c-5a40-7c3e-9f0b-2f6b8f1d3c55
+            errors:
+              - {field: payload/order, message: is required}
+
+    ContractViolation:
+      type: object
+      additionalProperties: true
+      description: A job or a schedule that does not fit a document.
+      required: [errors]
+      properties:
+        job_id:
+          type: string
+          description: The ID of the job. Absent for a schedule.
+          x-protobuf-index: 1
+          x-since: 2.0.0
+        schedule:
+          type: string
+          description: The name of the schedule. Absent for a job.
+          x-protobuf-index: 2
+          x-since: 2.0.0
+        errors:
+          type: array
+          description: The fields that do not fit.
+          items:
+            $ref: '#/components/schemas/FieldError'
+          x-protobuf-index: 3
+          x-since: 2.0.0
+      example:
+        job_id: 019aeb3c-5a40-7c3e-9f0b-2f6b8f1d3c55
+        errors:
+          - {field: payload/order, message: is required}
 
     JobChange:
       type: object
@@ -8650,8 +9075,9 @@ components:
             granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried),
             `integration_refused`, `database_restored`, `jobs_removed`, `records_removed` (attestations, leases,
             integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs),
-            `job_moved`, `webhook_updated`, `webhook_removed`, `job_step_saved` and `job_skipped`. Later releases may add values. If the
-            server does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
+            `job_moved`, `webhook_updated`, `webhook_removed`, `job_step_saved`, `job_skipped`, `contract_updated` and `contract_removed`.
+            Later releases may add values. If the server does not recognize the event's format, only `seq`, `preimage` and the hashes
+            are present.
           x-protobuf-index: 2
           x-since: 1.4.0
         at:
@@ -9431,6 +9857,8 @@ components:
             For any call: `slow_body` (the request body timed out; nothing was applied, so the request can be retried
             unchanged).
             For sequences: `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry).
+            For queues with a contract: `contract_violation` (a payload, a result or a job type does not fit the contract) and
+            `stale_revision` (the contract has changed since the caller read it).
           x-extensible-enum:
             - unknown_job
             - not_holder
@@ -9451,6 +9879,8 @@ components:
             - removed
             - slow_body
             - superseded
+            - contract_violation
+            - stale_revision
           x-since: 1.2.0
       example:
         type: urn:agwp:problem:invalid_argument
@@ -9470,7 +9900,9 @@ components:
       properties:
         field:
           type: string
-          description: The path of the field in the request, for example `jobs[3].queue`.
+          description: |
+            The path of the field in the request, for example `jobs[3].queue`. A place inside a payload, a result or a contract follows as a
+            JSON pointer, for example `jobs[3].payload/lines/0/amount`.
           x-protobuf-index: 1
         message:
           type: string

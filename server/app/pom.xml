@@ -151,12 +151,6 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <groupId>com.networknt</groupId>
-          <artifactId>json-schema-validator</artifactId>
-          <version>${json-schema-validator.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <groupId>org.seleniumhq.selenium</groupId>
           <artifactId>selenium-chrome-driver</artifactId>
           <version>${selenium.version}</version>

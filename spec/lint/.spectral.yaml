@@ -313,7 +313,7 @@ rules:
       functionOptions: {json: application/problem+json}
   operations-name-their-scope:
     description: The server lets nobody do what names no scope (adr/0017), and a caller must know what credential to ask for.
-    message: "Say x-scopes, one of [enqueue], [work], [read] and [operate]: {{error}}."
+    message: "Set x-scopes to [enqueue], [work], [read], [operate], or [] for any of them: {{error}}."
     severity: error
     given: "#Operations"
     then:
@@ -321,7 +321,7 @@ rules:
       functionOptions:
         schema:
           required: [x-scopes]
-          properties: {x-scopes: {type: array, minItems: 1, maxItems: 1, items: {enum: [enqueue, work, read, operate]}}}
+          properties: {x-scopes: {type: array, maxItems: 1, items: {enum: [enqueue, work, read, operate]}}}
 
   # What the SDKs are made from (adr/0042).
   changes-say-when-they-are-repeated:

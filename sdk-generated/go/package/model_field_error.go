@@ -4,7 +4,7 @@ package agwp
 
 // FieldError: A validation error for one field.
 type FieldError struct {
-	// The path of the field in the request, for example `jobs[3].queue`.
+	// The path of the field in the request, for example `jobs[3].queue`. A place inside a payload, a result or a contract follows as a JSON pointer, for example `jobs[3].payload/lines/0/amount`.
 	Field string `json:"field"`
 	// The rule that the value violates.
 	Message string `json:"message"`

@@ -64,6 +64,8 @@ type Queue struct {
 	OldestReadyAgeSeconds *uint64 `json:"oldest_ready_age_seconds,omitempty"`
 	// How many sequences of the queue a dead or failed job halts. Absent if there are none. listJobs finds them by `halts_sequence`.
 	HaltedSequences *uint64 `json:"halted_sequences,omitempty"`
+	// The revision of the queue's contract. Absent if the queue has none.
+	ContractRevision *int32 `json:"contract_revision,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -103,6 +105,7 @@ func (m Queue) plain() any {
 		Demand                       *int32     `json:"demand,omitempty"`
 		OldestReadyAgeSeconds        *uint64    `json:"oldest_ready_age_seconds,omitempty"`
 		HaltedSequences              *uint64    `json:"halted_sequences,omitempty"`
+		ContractRevision             *int32     `json:"contract_revision,omitempty"`
 	}{
 		Queue:                        m.Queue,
 		Paused:                       m.Paused,
@@ -134,6 +137,7 @@ func (m Queue) plain() any {
 		Demand:                       m.Demand,
 		OldestReadyAgeSeconds:        m.OldestReadyAgeSeconds,
 		HaltedSequences:              m.HaltedSequences,
+		ContractRevision:             m.ContractRevision,
 	}
 }
 

@@ -274,6 +274,115 @@ func (c *Client) ListAuditEventsAll(ctx context.Context, query ListAuditEventsQu
 	}, page, items)
 }
 
+/*
+CheckQueueContract: Check a contract against a queue's jobs.
+
+Validates the document, and then the queue's schedules and its queued and claimed jobs against the document. Changes nothing. Jobs
+are checked from the oldest to the newest, for at most 10 seconds. Dead letters are exempt.
+
+queue: The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+
+If the response is lost, the request is retried automatically.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `read` scope or access to the queue.
+  - invalid_argument: A field is malformed, or the document is not a valid contract; `errors` identifies the place.
+  - payload_too_large: The document exceeds 256 KiB, or the body exceeds 4 MiB.
+*/
+func (c *Client) CheckQueueContract(ctx context.Context, queue string, request CheckQueueContractRequest) (*ContractCheck, error) {
+	return call[ContractCheck](ctx, c.transport, operation{
+		id:           "checkQueueContract",
+		method:       http.MethodPost,
+		path:         pathOf("/v1/queues/{queue}/contract/check", queue),
+		body:         request.toSend(),
+		repeatAlways: true,
+	})
+}
+
+/*
+GetQueueContract: Get a queue's contract.
+
+Returns the OpenAPI document that describes the queue's job types. Any scope allows this call, so that producers and workers can
+generate their types from the document.
+
+queue: The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential has no scope, or lacks access to the queue.
+  - invalid_argument: The `queue` in the path is malformed.
+  - not_found: The queue has no contract.
+*/
+func (c *Client) GetQueueContract(ctx context.Context, queue string) (*QueueContract, error) {
+	return call[QueueContract](ctx, c.transport, operation{
+		id:     "getQueueContract",
+		method: http.MethodGet,
+		path:   pathOf("/v1/queues/{queue}/contract", queue),
+	})
+}
+
+/*
+RemoveQueueContract: Remove a queue's contract.
+
+Stops validating the queue's payloads and results, and returns the contract that was removed.
+
+queue: The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+
+If the response is lost, the request is not retried; read the current state to see whether it took effect.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `operate` scope or access to the queue.
+  - invalid_argument: The `queue` in the path is malformed.
+  - not_found: The queue has no contract.
+*/
+func (c *Client) RemoveQueueContract(ctx context.Context, queue string) (*QueueContract, error) {
+	return call[QueueContract](ctx, c.transport, operation{
+		id:     "removeQueueContract",
+		method: http.MethodPost,
+		path:   pathOf("/v1/queues/{queue}/contract/remove", queue),
+	})
+}
+
+/*
+SetQueueContract: Set or replace a queue's contract.
+
+Stores the document as a new revision, and creates the queue if it does not exist. From then on, the server validates the payload
+of each job that enters the queue, and the result of each completion with the outcome `passed`. Setting the current document again
+changes nothing.
+
+The call first runs the check of checkQueueContract. It does not compare the document with the previous one:
+`agwp queues contract set` does that, and reports whom a change breaks.
+
+queue: The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+
+If the response is lost, the request is retried automatically.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+
+  - permission_denied: The credential lacks the `operate` scope or access to the queue.
+
+  - invalid_argument: A field is malformed, or the document is not a valid contract; `errors` identifies the place.
+
+  - failed_precondition: The current revision is not `expected_revision` (`stale_revision`), or an unfinished job or a schedule does not fit the document
+    or could not be checked in time (`contract_violation`).
+
+  - payload_too_large: The document exceeds 256 KiB, or the body exceeds 4 MiB.
+*/
+func (c *Client) SetQueueContract(ctx context.Context, queue string, request SetQueueContractRequest) (*QueueContract, error) {
+	return call[QueueContract](ctx, c.transport, operation{
+		id:           "setQueueContract",
+		method:       http.MethodPost,
+		path:         pathOf("/v1/queues/{queue}/contract", queue),
+		body:         request.toSend(),
+		repeatAlways: true,
+	})
+}
+
 // WatchEventsQuery holds the parameters of WatchEvents; nil fields are not sent.
 type WatchEventsQuery struct {
 	// Only events in this queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
@@ -481,6 +590,7 @@ or one of these:
 
   - invalid_argument: A field is missing, malformed or out of range, a path is invalid or duplicated, the paths exceed the total size limit, or the
     `request_id` was used for a different change; `errors` identifies the field.
+    Also returned with `contract_violation` if the validation job does not fit the queue's contract.
 
   - failed_precondition: A path is not covered by a current lease of the caller, or has changed since `base`; `errors` identifies the first such path and
     `reason` gives the cause. Also returned if `base` is not an integration in this repository. Nothing was stored.
@@ -703,6 +813,7 @@ or one of these:
   - permission_denied: The credential lacks the `work` scope or access to a queue in the request.
 
   - invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+    Also returned with `contract_violation` if the result does not fit the queue's contract.
 
   - not_found: No job has this ID.
 
@@ -854,6 +965,7 @@ or one of these:
   - permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request.
 
   - invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+    Also returned with `contract_violation` if the job does not fit the queue's contract.
 
   - payload_too_large: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
 
@@ -889,6 +1001,7 @@ or one of these:
   - permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request.
 
   - invalid_argument: A job has a malformed field; `errors` identifies it, for example `jobs[3].queue`. Nothing was stored.
+    Also returned with `contract_violation` if a job does not fit the queue's contract.
 
   - payload_too_large: A payload exceeds 256 KiB, or the body exceeds 4 MiB. Nothing was stored.
 
@@ -1305,6 +1418,7 @@ or one of these:
 
   - failed_precondition: The job has not finished. Also returned with `stale_base` if the job validates an integration whose paths have a conflicting
     change; see retryJob.
+    Also returned with `contract_violation` if the job does not fit the queue's contract.
 
   - already_exists: Another unfinished job in this queue has the same `unique_key`.
 */
@@ -1339,6 +1453,7 @@ or one of these:
   - failed_precondition: The job is not `dead` or `cancelled`. Also returned with `stale_base` if the job validates an integration whose paths
     have a conflicting change, made either between that integration and its `base`, or later from a `base` older than that
     integration. Integrate the change again.
+    Also returned with `contract_violation` if the job does not fit the queue's contract.
 
   - already_exists: Another unfinished job in this queue has the same `unique_key`.
 */
@@ -1855,6 +1970,7 @@ or one of these:
   - invalid_argument: The `schedule` in the path is malformed.
   - not_found: The schedule does not exist, or the credential has no access to its queue.
   - failed_precondition: The stored job template cannot be read and must be set again.
+    Also returned with `contract_violation` if the job does not fit the queue's contract.
 */
 func (c *Client) RunSchedule(ctx context.Context, schedule string) (*Job, error) {
 	return call[Job](ctx, c.transport, operation{
@@ -1877,9 +1993,14 @@ schedule: The name of the schedule, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`
 If the response is lost, the request is retried automatically.
 After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
 or one of these:
+
   - unauthenticated: The credential is invalid, or a required credential is missing.
+
   - permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request.
+
   - invalid_argument: A field is malformed, or `cron` or `job` is missing for a new schedule; `errors` identifies the field.
+    Also returned with `contract_violation` if the job does not fit the queue's contract.
+
   - payload_too_large: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
 */
 func (c *Client) UpdateSchedule(ctx context.Context, schedule string, request UpdateScheduleRequest) (*Schedule, error) {
@@ -1991,6 +2112,7 @@ or one of these:
   - permission_denied: The credential lacks the `work` scope, or the request has children and it lacks the `enqueue` scope or access to their queues.
 
   - invalid_argument: A field is missing, malformed or out of range, `wait` differs from that of the stored step, or a child's sequence rejects the child.
+    Also returned with `contract_violation` if a child does not fit the queue's contract.
 
   - not_found: The job does not exist, or the caller does not currently hold it.
 

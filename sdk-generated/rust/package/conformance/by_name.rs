@@ -43,6 +43,22 @@ pub(crate) async fn call(client: &Client, order: &Order) -> Told {
             let call = order.with::<_, i32>(call, "limit", |call, value| call.limit(value))?;
             json(&call.await?)
         }
+        "checkQueueContract" => {
+            let call = client.check_queue_contract(order.in_path(1), order.request()?);
+            json(&call.await?)
+        }
+        "getQueueContract" => {
+            let call = client.get_queue_contract(order.in_path(1));
+            json(&call.await?)
+        }
+        "removeQueueContract" => {
+            let call = client.remove_queue_contract(order.in_path(1));
+            json(&call.await?)
+        }
+        "setQueueContract" => {
+            let call = client.set_queue_contract(order.in_path(1), order.request()?);
+            json(&call.await?)
+        }
         "watchEvents" => {
             let call = client.watch_events();
             let call = order.with::<_, String>(call, "queue", |call, value| call.queue(value))?;

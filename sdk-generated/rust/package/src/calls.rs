@@ -219,6 +219,110 @@ fields are decoded from `preimage`.
         ListAuditEvents(Call::new(self, "listAuditEvents", Method::GET, "/v1/audit/events", &[]))
     }
 
+    /// Check a contract against a queue's jobs.
+    ///
+    #[doc = r##"Validates the document, and then the queue's schedules and its queued and claimed jobs against the document. Changes nothing. Jobs
+are checked from the oldest to the newest, for at most 10 seconds. Dead letters are exempt.
+"##]
+    ///
+    /// `queue`: The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+    ///
+    /// If the response is lost, the request is retried automatically.
+    ///
+    /// # Errors
+    ///
+    /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
+    /// or one of these:
+    ///
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `read` scope or access to the queue."##]
+    #[doc = r##"- `invalid_argument`: A field is malformed, or the document is not a valid contract; `errors` identifies the place."##]
+    #[doc = r##"- `payload_too_large`: The document exceeds 256 KiB, or the body exceeds 4 MiB."##]
+    pub fn check_queue_contract(&self, queue: impl AsRef<str>, request: CheckQueueContractRequest) -> CheckQueueContract {
+        CheckQueueContract(
+            Call::new(self, "checkQueueContract", Method::POST, "/v1/queues/{queue}/contract/check", &[queue.as_ref()])
+                .repeat(Repeat::Always)
+                .body(request),
+        )
+    }
+
+    /// Get a queue's contract.
+    ///
+    #[doc = r##"Returns the OpenAPI document that describes the queue's job types. Any scope allows this call, so that producers and workers can
+generate their types from the document.
+"##]
+    ///
+    /// `queue`: The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+    ///
+    ///
+    /// # Errors
+    ///
+    /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
+    /// or one of these:
+    ///
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential has no scope, or lacks access to the queue."##]
+    #[doc = r##"- `invalid_argument`: The `queue` in the path is malformed."##]
+    #[doc = r##"- `not_found`: The queue has no contract."##]
+    pub fn get_queue_contract(&self, queue: impl AsRef<str>) -> GetQueueContract {
+        GetQueueContract(Call::new(self, "getQueueContract", Method::GET, "/v1/queues/{queue}/contract", &[queue.as_ref()]))
+    }
+
+    /// Remove a queue's contract.
+    ///
+    #[doc = r##"Stops validating the queue's payloads and results, and returns the contract that was removed."##]
+    ///
+    /// `queue`: The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+    ///
+    /// If the response is lost, the request is not retried; read the current state to see whether it took effect.
+    ///
+    /// # Errors
+    ///
+    /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
+    /// or one of these:
+    ///
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `operate` scope or access to the queue."##]
+    #[doc = r##"- `invalid_argument`: The `queue` in the path is malformed."##]
+    #[doc = r##"- `not_found`: The queue has no contract."##]
+    pub fn remove_queue_contract(&self, queue: impl AsRef<str>) -> RemoveQueueContract {
+        RemoveQueueContract(
+            Call::new(self, "removeQueueContract", Method::POST, "/v1/queues/{queue}/contract/remove", &[queue.as_ref()]).repeat(Repeat::Never),
+        )
+    }
+
+    /// Set or replace a queue's contract.
+    ///
+    #[doc = r##"Stores the document as a new revision, and creates the queue if it does not exist. From then on, the server validates the payload
+of each job that enters the queue, and the result of each completion with the outcome `passed`. Setting the current document again
+changes nothing.
+
+The call first runs the check of checkQueueContract. It does not compare the document with the previous one:
+`agwp queues contract set` does that, and reports whom a change breaks.
+"##]
+    ///
+    /// `queue`: The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+    ///
+    /// If the response is lost, the request is retried automatically.
+    ///
+    /// # Errors
+    ///
+    /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
+    /// or one of these:
+    ///
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `operate` scope or access to the queue."##]
+    #[doc = r##"- `invalid_argument`: A field is malformed, or the document is not a valid contract; `errors` identifies the place."##]
+    #[doc = r##"- `failed_precondition`: The current revision is not `expected_revision` (`stale_revision`), or an unfinished job or a schedule does not fit the document
+    or could not be checked in time (`contract_violation`).
+    "##]
+    #[doc = r##"- `payload_too_large`: The document exceeds 256 KiB, or the body exceeds 4 MiB."##]
+    pub fn set_queue_contract(&self, queue: impl AsRef<str>, request: SetQueueContractRequest) -> SetQueueContract {
+        SetQueueContract(
+            Call::new(self, "setQueueContract", Method::POST, "/v1/queues/{queue}/contract", &[queue.as_ref()]).repeat(Repeat::Always).body(request),
+        )
+    }
+
     /// Watch job and queue events.
     ///
     #[doc = r##"Long-polls for the next audit log events that match the filters, and returns them in order. Pass `last_seq` from the response as
@@ -365,6 +469,7 @@ returns the original integration with status 200, even if the leases have ended 
     "##]
     #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range, a path is invalid or duplicated, the paths exceed the total size limit, or the
     `request_id` was used for a different change; `errors` identifies the field.
+    Also returned with `contract_violation` if the validation job does not fit the queue's contract.
     "##]
     #[doc = r##"- `failed_precondition`: A path is not covered by a current lease of the caller, or has changed since `base`; `errors` identifies the first such path and
     `reason` gives the cause. Also returned if `base` is not an integration in this repository. Nothing was stored.
@@ -547,7 +652,9 @@ attestation returns the stored job and changes nothing.
     ///
     #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
     #[doc = r##"- `permission_denied`: The credential lacks the `work` scope or access to a queue in the request."##]
-    #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field."##]
+    #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
+    Also returned with `contract_violation` if the result does not fit the queue's contract.
+    "##]
     #[doc = r##"- `not_found`: No job has this ID."##]
     #[doc = r##"- `failed_precondition`: The caller does not currently hold the job, the job has finished, a `fencing_token` that the server or the queue requires is
     missing, or the call lacks the kind of attestation that the queue requires. Nothing was stored.
@@ -629,7 +736,9 @@ such a job has the same queue and key, the call returns it, regardless of the ot
     ///
     #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
     #[doc = r##"- `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request."##]
-    #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field."##]
+    #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
+    Also returned with `contract_violation` if the job does not fit the queue's contract.
+    "##]
     #[doc = r##"- `payload_too_large`: The payload exceeds 256 KiB, or the body exceeds 4 MiB."##]
     #[doc = r##"- `already_exists`: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
     unfinished job of another `type` has the `unique_key`.
@@ -657,7 +766,9 @@ call idempotent, give every job a `request_id`.
     ///
     #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
     #[doc = r##"- `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request."##]
-    #[doc = r##"- `invalid_argument`: A job has a malformed field; `errors` identifies it, for example `jobs[3].queue`. Nothing was stored."##]
+    #[doc = r##"- `invalid_argument`: A job has a malformed field; `errors` identifies it, for example `jobs[3].queue`. Nothing was stored.
+    Also returned with `contract_violation` if a job does not fit the queue's contract.
+    "##]
     #[doc = r##"- `payload_too_large`: A payload exceeds 256 KiB, or the body exceeds 4 MiB. Nothing was stored."##]
     #[doc = r##"- `already_exists`: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
     unfinished job of another `type` has the `unique_key`.
@@ -940,6 +1051,7 @@ behind the copy. Jobs that a user cancelled stay cancelled. If the original halt
     #[doc = r##"- `not_found`: No job has this ID."##]
     #[doc = r##"- `failed_precondition`: The job has not finished. Also returned with `stale_base` if the job validates an integration whose paths have a conflicting
     change; see retryJob.
+    Also returned with `contract_violation` if the job does not fit the queue's contract.
     "##]
     #[doc = r##"- `already_exists`: Another unfinished job in this queue has the same `unique_key`."##]
     pub fn rerun_job(&self, job_id: impl AsRef<str>) -> RerunJob {
@@ -968,6 +1080,7 @@ behind the copy. Jobs that a user cancelled stay cancelled. If the original halt
     #[doc = r##"- `failed_precondition`: The job is not `dead` or `cancelled`. Also returned with `stale_base` if the job validates an integration whose paths
     have a conflicting change, made either between that integration and its `base`, or later from a `base` older than that
     integration. Integrate the change again.
+    Also returned with `contract_violation` if the job does not fit the queue's contract.
     "##]
     #[doc = r##"- `already_exists`: Another unfinished job in this queue has the same `unique_key`."##]
     pub fn retry_job(&self, job_id: impl AsRef<str>) -> RetryJob {
@@ -1362,7 +1475,9 @@ completed without a record for reuse never matches.
     #[doc = r##"- `permission_denied`: The credential lacks the `enqueue` scope."##]
     #[doc = r##"- `invalid_argument`: The `schedule` in the path is malformed."##]
     #[doc = r##"- `not_found`: The schedule does not exist, or the credential has no access to its queue."##]
-    #[doc = r##"- `failed_precondition`: The stored job template cannot be read and must be set again."##]
+    #[doc = r##"- `failed_precondition`: The stored job template cannot be read and must be set again.
+    Also returned with `contract_violation` if the job does not fit the queue's contract.
+    "##]
     pub fn run_schedule(&self, schedule: impl AsRef<str>) -> RunSchedule {
         RunSchedule(Call::new(self, "runSchedule", Method::POST, "/v1/schedules/{schedule}/run", &[schedule.as_ref()]).repeat(Repeat::Never))
     }
@@ -1386,7 +1501,9 @@ update changes `job` and the new times do not include that run.
     ///
     #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
     #[doc = r##"- `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request."##]
-    #[doc = r##"- `invalid_argument`: A field is malformed, or `cron` or `job` is missing for a new schedule; `errors` identifies the field."##]
+    #[doc = r##"- `invalid_argument`: A field is malformed, or `cron` or `job` is missing for a new schedule; `errors` identifies the field.
+    Also returned with `contract_violation` if the job does not fit the queue's contract.
+    "##]
     #[doc = r##"- `payload_too_large`: The payload exceeds 256 KiB, or the body exceeds 4 MiB."##]
     pub fn update_schedule(&self, schedule: impl AsRef<str>, request: UpdateScheduleRequest) -> UpdateSchedule {
         UpdateSchedule(
@@ -1468,6 +1585,7 @@ the value. A job can have 1,000 steps, 1 MiB of values and 25,000 children.
     #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
     #[doc = r##"- `permission_denied`: The credential lacks the `work` scope, or the request has children and it lacks the `enqueue` scope or access to their queues."##]
     #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range, `wait` differs from that of the stored step, or a child's sequence rejects the child.
+    Also returned with `contract_violation` if a child does not fit the queue's contract.
     "##]
     #[doc = r##"- `not_found`: The job does not exist, or the caller does not currently hold it."##]
     #[doc = r##"- `payload_too_large`: The value exceeds 64 KiB, a payload exceeds 256 KiB, or the job would exceed a limit on its steps."##]
@@ -1854,6 +1972,110 @@ impl ListAuditEvents {
 impl IntoFuture for ListAuditEvents {
     type Output = Result<ListAuditEventsResponse, Error>;
     type IntoFuture = Answer<ListAuditEventsResponse>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        self.0.json()
+    }
+}
+
+/// The call that [`Client::check_queue_contract`] returns. It resolves to [`ContractCheck`].
+#[derive(Clone, Debug)]
+#[must_use = "a call is sent only when it is awaited"]
+pub struct CheckQueueContract(Call);
+
+impl CheckQueueContract {
+    /// Overrides [`ClientBuilder::timeout`](crate::ClientBuilder::timeout) for this call.
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self(self.0.timeout(timeout))
+    }
+
+    /// Overrides [`ClientBuilder::tries_max`](crate::ClientBuilder::tries_max) for this call.
+    pub fn tries_max(self, tries: u32) -> Self {
+        Self(self.0.tries_max(tries))
+    }
+}
+
+impl IntoFuture for CheckQueueContract {
+    type Output = Result<ContractCheck, Error>;
+    type IntoFuture = Answer<ContractCheck>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        self.0.json()
+    }
+}
+
+/// The call that [`Client::get_queue_contract`] returns. It resolves to [`QueueContract`].
+#[derive(Clone, Debug)]
+#[must_use = "a call is sent only when it is awaited"]
+pub struct GetQueueContract(Call);
+
+impl GetQueueContract {
+    /// Overrides [`ClientBuilder::timeout`](crate::ClientBuilder::timeout) for this call.
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self(self.0.timeout(timeout))
+    }
+
+    /// Overrides [`ClientBuilder::tries_max`](crate::ClientBuilder::tries_max) for this call.
+    pub fn tries_max(self, tries: u32) -> Self {
+        Self(self.0.tries_max(tries))
+    }
+}
+
+impl IntoFuture for GetQueueContract {
+    type Output = Result<QueueContract, Error>;
+    type IntoFuture = Answer<QueueContract>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        self.0.json()
+    }
+}
+
+/// The call that [`Client::remove_queue_contract`] returns. It resolves to [`QueueContract`].
+#[derive(Clone, Debug)]
+#[must_use = "a call is sent only when it is awaited"]
+pub struct RemoveQueueContract(Call);
+
+impl RemoveQueueContract {
+    /// Overrides [`ClientBuilder::timeout`](crate::ClientBuilder::timeout) for this call.
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self(self.0.timeout(timeout))
+    }
+
+    /// Overrides [`ClientBuilder::tries_max`](crate::ClientBuilder::tries_max) for this call.
+    pub fn tries_max(self, tries: u32) -> Self {
+        Self(self.0.tries_max(tries))
+    }
+}
+
+impl IntoFuture for RemoveQueueContract {
+    type Output = Result<QueueContract, Error>;
+    type IntoFuture = Answer<QueueContract>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        self.0.json()
+    }
+}
+
+/// The call that [`Client::set_queue_contract`] returns. It resolves to [`QueueContract`].
+#[derive(Clone, Debug)]
+#[must_use = "a call is sent only when it is awaited"]
+pub struct SetQueueContract(Call);
+
+impl SetQueueContract {
+    /// Overrides [`ClientBuilder::timeout`](crate::ClientBuilder::timeout) for this call.
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self(self.0.timeout(timeout))
+    }
+
+    /// Overrides [`ClientBuilder::tries_max`](crate::ClientBuilder::tries_max) for this call.
+    pub fn tries_max(self, tries: u32) -> Self {
+        Self(self.0.tries_max(tries))
+    }
+}
+
+impl IntoFuture for SetQueueContract {
+    type Output = Result<QueueContract, Error>;
+    type IntoFuture = Answer<QueueContract>;
 
     fn into_future(self) -> Self::IntoFuture {
         self.0.json()

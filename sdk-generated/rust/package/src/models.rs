@@ -346,7 +346,7 @@ pub struct AuditEvent {
     /// The position of the event in the log, 1 to 9007199254740991, with no gaps.
     #[serde(rename = "seq")]
     pub seq: u64,
-    /// The event kind: `job_enqueued`, `job_claimed`, `job_heartbeat`, `job_completed`, `job_failed`, `job_released`, `job_cancelled`, `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added`, `key_revoked`, `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried), `integration_refused`, `database_restored`, `jobs_removed`, `records_removed` (attestations, leases, integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs), `job_moved`, `webhook_updated`, `webhook_removed`, `job_step_saved` and `job_skipped`. Later releases may add values. If the server does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
+    /// The event kind: `job_enqueued`, `job_claimed`, `job_heartbeat`, `job_completed`, `job_failed`, `job_released`, `job_cancelled`, `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added`, `key_revoked`, `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried), `integration_refused`, `database_restored`, `jobs_removed`, `records_removed` (attestations, leases, integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs), `job_moved`, `webhook_updated`, `webhook_removed`, `job_step_saved`, `job_skipped`, `contract_updated` and `contract_removed`. Later releases may add values. If the server does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
     #[serde(rename = "kind", default, skip_serializing_if = "Option::is_none")]
     pub kind: Option<String>,
     /// When the change was made, by the database clock. Concurrent changes can appear in either order.
@@ -607,6 +607,28 @@ impl Message for ChangeJobsRequest {
     fn name_calls(&mut self) {
         self.request_id.get_or_insert_with(request_id);
     }
+}
+
+/// A contract to check.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct CheckQueueContractRequest {
+    /// The OpenAPI document, as in SetQueueContractRequest: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+    #[serde(rename = "document")]
+    pub document: Object,
+}
+
+impl CheckQueueContractRequest {
+    /// Creates a value from its required fields: [`document`](field@Self::document).
+    #[must_use]
+    pub fn new(document: impl Into<Object>) -> Self {
+        Self { document: document.into() }
+    }
+}
+
+impl Message for CheckQueueContractRequest {
+    fn name_calls(&mut self) {}
 }
 
 /// A worker's request for jobs.
@@ -886,6 +908,59 @@ impl Message for CompleteJobsRequest {
     fn name_calls(&mut self) {
         self.completions.name_calls();
     }
+}
+
+/// How the unfinished jobs and the schedules of a queue fit a document.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ContractCheck {
+    /// False if the time limit ended the check before the newest job.
+    #[serde(rename = "complete")]
+    pub complete: bool,
+    /// How many queued and claimed jobs were checked.
+    #[serde(rename = "checked_jobs")]
+    pub checked_jobs: i32,
+    /// How many of the checked jobs do not fit.
+    #[serde(rename = "invalid_jobs")]
+    pub invalid_jobs: i32,
+    /// How many schedules were checked.
+    #[serde(rename = "checked_schedules")]
+    pub checked_schedules: i32,
+    /// How many of the checked schedules do not fit.
+    #[serde(rename = "invalid_schedules")]
+    pub invalid_schedules: i32,
+    /// The first 10 schedules and the first 10 jobs that do not fit. Absent if there are none.
+    #[serde(rename = "violations", default, skip_serializing_if = "Option::is_none")]
+    pub violations: Option<Vec<ContractViolation>>,
+    /// Fields from a newer server that this SDK does not know.
+    #[serde(flatten)]
+    pub unknown_fields: serde_json::Map<String, serde_json::Value>,
+}
+
+impl Message for ContractCheck {
+    fn name_calls(&mut self) {}
+}
+
+/// A job or a schedule that does not fit a document.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ContractViolation {
+    /// The ID of the job. Absent for a schedule.
+    #[serde(rename = "job_id", default, skip_serializing_if = "Option::is_none")]
+    pub job_id: Option<String>,
+    /// The name of the schedule. Absent for a job.
+    #[serde(rename = "schedule", default, skip_serializing_if = "Option::is_none")]
+    pub schedule: Option<String>,
+    /// The fields that do not fit.
+    #[serde(rename = "errors")]
+    pub errors: Vec<FieldError>,
+    /// Fields from a newer server that this SDK does not know.
+    #[serde(flatten)]
+    pub unknown_fields: serde_json::Map<String, serde_json::Value>,
+}
+
+impl Message for ContractViolation {
+    fn name_calls(&mut self) {}
 }
 
 /// Counts by group for the jobs scanned in one page.
@@ -1545,7 +1620,7 @@ impl Message for FailedTest {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct FieldError {
-    /// The path of the field in the request, for example `jobs[3].queue`.
+    /// The path of the field in the request, for example `jobs[3].queue`. A place inside a payload, a result or a contract follows as a JSON pointer, for example `jobs[3].payload/lines/0/amount`.
     #[serde(rename = "field")]
     pub field: String,
     /// The rule that the value violates.
@@ -2926,7 +3001,7 @@ pub struct Problem {
     /// The invalid fields, if any. Limited to the first 5,000.
     #[serde(rename = "errors", default, skip_serializing_if = "Option::is_none")]
     pub errors: Option<Vec<FieldError>>,
-    /// The machine-readable cause. Absent if none of the following values applies. An error never reveals the current fencing token. Later releases may add values.  For jobs: `unknown_job` (no job has this ID), `not_holder` (the caller does not currently hold the job), `stale_fencing_token` (a later claim under the caller's name holds the job), `fencing_token_required` (a required token is missing), `job_ended` (the job is `succeeded` or `dead`) and `job_cancelled`.  For completions by the holder: `attestation_required` (a required in-toto Statement is missing), `attestation_unsigned` (the queue requires a signature), `attestation_invalid` (no signature verifies with the caller's keys) and `attestation_mismatch` (a Statement names another subject, job, attempt or principal, or its result contradicts the outcome).  For file leases and integrations: `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call is waiting for one), `not_holder` (no lease of the caller covers the path), `stale_fencing_token` (the token does not match the lease, or an overlapping lease has since been granted), `lease_released`, `lease_expired`, `unknown_integration` and `stale_base` (the path has changed since `base`, or `base` is not an integration in the repository).  For any of these records: `removed` (the record was not found and is old enough for retention to have deleted it). For any call: `slow_body` (the request body timed out; nothing was applied, so the request can be retried unchanged). For sequences: `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry).
+    /// The machine-readable cause. Absent if none of the following values applies. An error never reveals the current fencing token. Later releases may add values.  For jobs: `unknown_job` (no job has this ID), `not_holder` (the caller does not currently hold the job), `stale_fencing_token` (a later claim under the caller's name holds the job), `fencing_token_required` (a required token is missing), `job_ended` (the job is `succeeded` or `dead`) and `job_cancelled`.  For completions by the holder: `attestation_required` (a required in-toto Statement is missing), `attestation_unsigned` (the queue requires a signature), `attestation_invalid` (no signature verifies with the caller's keys) and `attestation_mismatch` (a Statement names another subject, job, attempt or principal, or its result contradicts the outcome).  For file leases and integrations: `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call is waiting for one), `not_holder` (no lease of the caller covers the path), `stale_fencing_token` (the token does not match the lease, or an overlapping lease has since been granted), `lease_released`, `lease_expired`, `unknown_integration` and `stale_base` (the path has changed since `base`, or `base` is not an integration in the repository).  For any of these records: `removed` (the record was not found and is old enough for retention to have deleted it). For any call: `slow_body` (the request body timed out; nothing was applied, so the request can be retried unchanged). For sequences: `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry). For queues with a contract: `contract_violation` (a payload, a result or a job type does not fit the contract) and `stale_revision` (the contract has changed since the caller read it).
     #[serde(rename = "reason", default, skip_serializing_if = "Option::is_none")]
     pub reason: Option<Reason>,
     /// Fields from a newer server that this SDK does not know.
@@ -3032,12 +3107,43 @@ pub struct Queue {
     /// How many sequences of the queue a dead or failed job halts. Absent if there are none. listJobs finds them by `halts_sequence`.
     #[serde(rename = "halted_sequences", default, skip_serializing_if = "Option::is_none")]
     pub halted_sequences: Option<u64>,
+    /// The revision of the queue's contract. Absent if the queue has none.
+    #[serde(rename = "contract_revision", default, skip_serializing_if = "Option::is_none")]
+    pub contract_revision: Option<i32>,
     /// Fields from a newer server that this SDK does not know.
     #[serde(flatten)]
     pub unknown_fields: serde_json::Map<String, serde_json::Value>,
 }
 
 impl Message for Queue {
+    fn name_calls(&mut self) {}
+}
+
+/// The job types of a queue, with the schemas of their payloads and results.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct QueueContract {
+    /// The name of the queue.
+    #[serde(rename = "queue")]
+    pub queue: String,
+    /// The number of this version of the contract. It starts at 1, and a queue never reuses a number.
+    #[serde(rename = "revision")]
+    pub revision: i32,
+    /// The OpenAPI document; see SetQueueContractRequest. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+    #[serde(rename = "document")]
+    pub document: Object,
+    /// The principal that set this revision.
+    #[serde(rename = "principal")]
+    pub principal: String,
+    /// When this revision was set.
+    #[serde(rename = "created_at")]
+    pub created_at: Timestamp,
+    /// Fields from a newer server that this SDK does not know.
+    #[serde(flatten)]
+    pub unknown_fields: serde_json::Map<String, serde_json::Value>,
+}
+
+impl Message for QueueContract {
     fn name_calls(&mut self) {}
 }
 
@@ -3517,6 +3623,48 @@ pub struct ScheduledJob {
 }
 
 impl Message for ScheduledJob {
+    fn name_calls(&mut self) {}
+}
+
+/// A contract to store.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct SetQueueContractRequest {
+    /// A self-contained OpenAPI 3.0 or 3.1 document, as a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. Each job type is a path with a `post` operation, such as `/charge`, and the path `/` describes jobs without a type. The request body is the payload. The 200 response, if it has content, is the result. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+    #[serde(rename = "document")]
+    pub document: Object,
+    /// The revision that the document replaces, 0 to 2147483647. Defaults to 0, which means that the queue has no contract.
+    #[serde(rename = "expected_revision", default, skip_serializing_if = "Option::is_none")]
+    pub expected_revision: Option<i32>,
+    /// True stores the document without checking the queue's jobs and schedules. Jobs that do not fit stay in the queue, and a schedule that does not fit stops running. Defaults to false.
+    #[serde(rename = "force", default, skip_serializing_if = "Option::is_none")]
+    pub force: Option<bool>,
+}
+
+impl SetQueueContractRequest {
+    /// Creates a value from its required fields: [`document`](field@Self::document).
+    #[must_use]
+    pub fn new(document: impl Into<Object>) -> Self {
+        Self { document: document.into(), expected_revision: None, force: None }
+    }
+
+    /// The revision that the document replaces, 0 to 2147483647. Defaults to 0, which means that the queue has no contract.
+    #[must_use]
+    pub fn expected_revision(mut self, expected_revision: i32) -> Self {
+        self.expected_revision = Some(expected_revision);
+        self
+    }
+
+    /// True stores the document without checking the queue's jobs and schedules. Jobs that do not fit stay in the queue, and a schedule that does not fit stops running. Defaults to false.
+    #[must_use]
+    pub fn force(mut self, force: bool) -> Self {
+        self.force = Some(force);
+        self
+    }
+}
+
+impl Message for SetQueueContractRequest {
     fn name_calls(&mut self) {}
 }
 

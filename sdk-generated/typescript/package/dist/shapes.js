@@ -102,6 +102,9 @@ export const SHAPES = {
         state: {},
         type: {},
     },
+    CheckQueueContractRequest: {
+        document: { required: true, },
+    },
     ClaimJobRequest: {
         queues: { required: true, list: true, },
         worker: { required: true, },
@@ -133,6 +136,19 @@ export const SHAPES = {
     CompleteJobsRequest: {
         completions: { required: true, of: 'JobCompletion', list: true, },
         omitJobs: {},
+    },
+    ContractCheck: {
+        complete: { required: true, },
+        checkedJobs: { required: true, },
+        invalidJobs: { required: true, },
+        checkedSchedules: { required: true, },
+        invalidSchedules: { required: true, },
+        violations: { of: 'ContractViolation', list: true, },
+    },
+    ContractViolation: {
+        jobId: {},
+        schedule: {},
+        errors: { required: true, of: 'FieldError', list: true, },
     },
     CountJobsResponse: {
         groups: { required: true, of: 'JobGroup', list: true, },
@@ -542,6 +558,14 @@ export const SHAPES = {
         demand: {},
         oldestReadyAgeSeconds: {},
         haltedSequences: {},
+        contractRevision: {},
+    },
+    QueueContract: {
+        queue: { required: true, },
+        revision: { required: true, },
+        document: { required: true, },
+        principal: { required: true, },
+        createdAt: { required: true, },
     },
     QueueDepth: {
         queued: { required: true, },
@@ -640,6 +664,11 @@ export const SHAPES = {
         sequenceMode: {},
         type: {},
         haltOnFailure: {},
+    },
+    SetQueueContractRequest: {
+        document: { required: true, },
+        expectedRevision: {},
+        force: {},
     },
     Step: {
         name: { required: true, },

@@ -20,11 +20,14 @@ if TYPE_CHECKING:
     from agwp._generated.models.audit_event import AuditEvent
     from agwp._generated.models.audit_head import AuditHead
     from agwp._generated.models.change_jobs_request import ChangeJobsRequest
+    from agwp._generated.models.check_queue_contract_request import CheckQueueContractRequest
     from agwp._generated.models.claim_job_request import ClaimJobRequest
     from agwp._generated.models.claim_job_response import ClaimJobResponse
     from agwp._generated.models.claim_next import ClaimNext
     from agwp._generated.models.complete_job_request import CompleteJobRequest
     from agwp._generated.models.complete_jobs_request import CompleteJobsRequest
+    from agwp._generated.models.contract_check import ContractCheck
+    from agwp._generated.models.contract_violation import ContractViolation
     from agwp._generated.models.count_jobs_response import CountJobsResponse
     from agwp._generated.models.create_gate_request import CreateGateRequest
     from agwp._generated.models.create_gate_response import CreateGateResponse
@@ -75,6 +78,7 @@ if TYPE_CHECKING:
     from agwp._generated.models.missed_runs import MissedRuns
     from agwp._generated.models.permissions import Permissions
     from agwp._generated.models.queue import Queue
+    from agwp._generated.models.queue_contract import QueueContract
     from agwp._generated.models.queue_depth import QueueDepth
     from agwp._generated.models.queue_history import QueueHistory
     from agwp._generated.models.queue_interval import QueueInterval
@@ -90,6 +94,7 @@ if TYPE_CHECKING:
     from agwp._generated.models.schedule import Schedule
     from agwp._generated.models.scheduled_job import ScheduledJob
     from agwp._generated.models.sequence_mode import SequenceMode
+    from agwp._generated.models.set_queue_contract_request import SetQueueContractRequest
     from agwp._generated.models.step import Step
     from agwp._generated.models.test_results import TestResults
     from agwp._generated.models.unfenced_calls import UnfencedCalls
@@ -116,11 +121,14 @@ __all__ = [
     "AuditEvent",
     "AuditHead",
     "ChangeJobsRequest",
+    "CheckQueueContractRequest",
     "ClaimJobRequest",
     "ClaimJobResponse",
     "ClaimNext",
     "CompleteJobRequest",
     "CompleteJobsRequest",
+    "ContractCheck",
+    "ContractViolation",
     "CountJobsResponse",
     "CreateGateRequest",
     "CreateGateResponse",
@@ -171,6 +179,7 @@ __all__ = [
     "MissedRuns",
     "Permissions",
     "Queue",
+    "QueueContract",
     "QueueDepth",
     "QueueHistory",
     "QueueInterval",
@@ -186,6 +195,7 @@ __all__ = [
     "Schedule",
     "ScheduledJob",
     "SequenceMode",
+    "SetQueueContractRequest",
     "Step",
     "TestResults",
     "UnfencedCalls",
@@ -213,11 +223,14 @@ _HOMES = {
     "AuditEvent": "audit_event",
     "AuditHead": "audit_head",
     "ChangeJobsRequest": "change_jobs_request",
+    "CheckQueueContractRequest": "check_queue_contract_request",
     "ClaimJobRequest": "claim_job_request",
     "ClaimJobResponse": "claim_job_response",
     "ClaimNext": "claim_next",
     "CompleteJobRequest": "complete_job_request",
     "CompleteJobsRequest": "complete_jobs_request",
+    "ContractCheck": "contract_check",
+    "ContractViolation": "contract_violation",
     "CountJobsResponse": "count_jobs_response",
     "CreateGateRequest": "create_gate_request",
     "CreateGateResponse": "create_gate_response",
@@ -268,6 +281,7 @@ _HOMES = {
     "MissedRuns": "missed_runs",
     "Permissions": "permissions",
     "Queue": "queue",
+    "QueueContract": "queue_contract",
     "QueueDepth": "queue_depth",
     "QueueHistory": "queue_history",
     "QueueInterval": "queue_interval",
@@ -283,6 +297,7 @@ _HOMES = {
     "Schedule": "schedule",
     "ScheduledJob": "scheduled_job",
     "SequenceMode": "sequence_mode",
+    "SetQueueContractRequest": "set_queue_contract_request",
     "Step": "step",
     "TestResults": "test_results",
     "UnfencedCalls": "unfenced_calls",

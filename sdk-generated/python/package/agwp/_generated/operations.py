@@ -464,6 +464,233 @@ class Operations:
             tries_max=tries_max,
         ))
 
+    @overload
+    def check_queue_contract(
+        self,
+        queue: str,
+        request: agwp.CheckQueueContractRequest,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.ContractCheck: ...
+
+    @overload
+    def check_queue_contract(
+        self,
+        queue: str,
+        *,
+        document: Dict[str, Any],
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.ContractCheck: ...
+
+    def check_queue_contract(
+        self,
+        queue: str,
+        request: Optional[agwp.CheckQueueContractRequest] = None,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+        **fields: Any,
+    ) -> agwp.ContractCheck:
+        r"""Check a contract against a queue's jobs.
+
+        Validates the document, and then the queue's schedules and its queued and claimed jobs against the document. Changes nothing. Jobs
+        are checked from the oldest to the newest, for at most 10 seconds. Dead letters are exempt.
+
+
+        If the response is lost, the request is retried automatically.
+
+        Args:
+            queue: The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+            request: a request object, as an alternative to the fields below.
+            document: The OpenAPI document, as in SetQueueContractRequest: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. In
+                Protobuf, this field contains the UTF-8 bytes of the JSON object.
+
+            timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
+            tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
+
+        Raises:
+            NoAnswer: no response arrived; the request may have taken effect.
+            AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `read` scope or access to the queue.
+                invalid_argument: A field is malformed, or the document is not a valid contract; `errors` identifies the place.
+                payload_too_large: The document exceeds 256 KiB, or the body exceeds 4 MiB.
+        """
+        from agwp._generated import parameters
+
+        return self._call(Call(
+            "checkQueueContract",
+            agwp.ContractCheck,
+            "POST",
+            "/v1/queues/{queue}/contract/check",
+            parameters=parameters.check_queue_contract()(queue=queue),
+            body=message_of(agwp.CheckQueueContractRequest, request, fields),
+            repeat=True,
+            timeout=timeout,
+            tries_max=tries_max,
+        ))
+
+    def get_queue_contract(
+        self,
+        queue: str,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.QueueContract:
+        r"""Get a queue's contract.
+
+        Returns the OpenAPI document that describes the queue's job types. Any scope allows this call, so that producers and workers can
+        generate their types from the document.
+
+
+        Args:
+            queue: The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+            timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
+            tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
+
+        Raises:
+            NoAnswer: no response arrived; the request may have taken effect.
+            AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential has no scope, or lacks access to the queue.
+                invalid_argument: The `queue` in the path is malformed.
+                not_found: The queue has no contract.
+        """
+        from agwp._generated import parameters
+
+        return self._call(Call(
+            "getQueueContract",
+            agwp.QueueContract,
+            "GET",
+            "/v1/queues/{queue}/contract",
+            parameters=parameters.get_queue_contract()(queue=queue),
+            timeout=timeout,
+            tries_max=tries_max,
+        ))
+
+    def remove_queue_contract(
+        self,
+        queue: str,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.QueueContract:
+        r"""Remove a queue's contract.
+
+        Stops validating the queue's payloads and results, and returns the contract that was removed.
+
+        If the response is lost, the request is not retried; read the current state to see whether it took effect.
+
+        Args:
+            queue: The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+            timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
+            tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
+
+        Raises:
+            NoAnswer: no response arrived; the request may have taken effect.
+            AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `operate` scope or access to the queue.
+                invalid_argument: The `queue` in the path is malformed.
+                not_found: The queue has no contract.
+        """
+        from agwp._generated import parameters
+
+        return self._call(Call(
+            "removeQueueContract",
+            agwp.QueueContract,
+            "POST",
+            "/v1/queues/{queue}/contract/remove",
+            parameters=parameters.remove_queue_contract()(queue=queue),
+            repeat=False,
+            timeout=timeout,
+            tries_max=tries_max,
+        ))
+
+    @overload
+    def set_queue_contract(
+        self,
+        queue: str,
+        request: agwp.SetQueueContractRequest,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.QueueContract: ...
+
+    @overload
+    def set_queue_contract(
+        self,
+        queue: str,
+        *,
+        document: Dict[str, Any],
+        expected_revision: Optional[int] = None,
+        force: Optional[bool] = None,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.QueueContract: ...
+
+    def set_queue_contract(
+        self,
+        queue: str,
+        request: Optional[agwp.SetQueueContractRequest] = None,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+        **fields: Any,
+    ) -> agwp.QueueContract:
+        r"""Set or replace a queue's contract.
+
+        Stores the document as a new revision, and creates the queue if it does not exist. From then on, the server validates the payload
+        of each job that enters the queue, and the result of each completion with the outcome `passed`. Setting the current document again
+        changes nothing.
+
+        The call first runs the check of checkQueueContract. It does not compare the document with the previous one:
+        `agwp queues contract set` does that, and reports whom a change breaks.
+
+
+        If the response is lost, the request is retried automatically.
+
+        Args:
+            queue: The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+            request: a request object, as an alternative to the fields below.
+            document: A self-contained OpenAPI 3.0 or 3.1 document, as a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. Each job
+                type is a path with a `post` operation, such as `/charge`, and the path `/` describes jobs without a type. The request body is the
+                payload. The 200 response, if it has content, is the result. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+
+            expected_revision: The revision that the document replaces, 0 to 2147483647. Defaults to 0, which means that the queue has no contract.
+            force: True stores the document without checking the queue's jobs and schedules. Jobs that do not fit stay in the queue, and a schedule
+                that does not fit stops running. Defaults to false.
+
+            timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
+            tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
+
+        Raises:
+            NoAnswer: no response arrived; the request may have taken effect.
+            AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `operate` scope or access to the queue.
+                invalid_argument: A field is malformed, or the document is not a valid contract; `errors` identifies the place.
+                failed_precondition: The current revision is not `expected_revision` (`stale_revision`), or an unfinished job or a schedule does not fit the document
+                or could not be checked in time (`contract_violation`).
+
+                payload_too_large: The document exceeds 256 KiB, or the body exceeds 4 MiB.
+        """
+        from agwp._generated import parameters
+
+        return self._call(Call(
+            "setQueueContract",
+            agwp.QueueContract,
+            "POST",
+            "/v1/queues/{queue}/contract",
+            parameters=parameters.set_queue_contract()(queue=queue),
+            body=message_of(agwp.SetQueueContractRequest, request, fields),
+            repeat=True,
+            timeout=timeout,
+            tries_max=tries_max,
+        ))
+
     def watch_events(
         self,
         *,
@@ -814,6 +1041,7 @@ class Operations:
 
                 invalid_argument: A field is missing, malformed or out of range, a path is invalid or duplicated, the paths exceed the total size limit, or the
                 `request_id` was used for a different change; `errors` identifies the field.
+                Also returned with `contract_violation` if the validation job does not fit the queue's contract.
 
                 failed_precondition: A path is not covered by a current lease of the caller, or has changed since `base`; `errors` identifies the first such path and
                 `reason` gives the cause. Also returned if `base` is not an integration in this repository. Nothing was stored.
@@ -1266,6 +1494,8 @@ class Operations:
                 unauthenticated: The credential is invalid, or a required credential is missing.
                 permission_denied: The credential lacks the `work` scope or access to a queue in the request.
                 invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+                Also returned with `contract_violation` if the result does not fit the queue's contract.
+
                 not_found: No job has this ID.
                 failed_precondition: The caller does not currently hold the job, the job has finished, a `fencing_token` that the server or the queue requires is
                 missing, or the call lacks the kind of attestation that the queue requires. Nothing was stored.
@@ -1608,6 +1838,8 @@ class Operations:
                 unauthenticated: The credential is invalid, or a required credential is missing.
                 permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request.
                 invalid_argument: A field is missing, malformed or out of range; `errors` identifies the field.
+                Also returned with `contract_violation` if the job does not fit the queue's contract.
+
                 payload_too_large: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
                 already_exists: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
                 unfinished job of another `type` has the `unique_key`.
@@ -1674,6 +1906,8 @@ class Operations:
                 unauthenticated: The credential is invalid, or a required credential is missing.
                 permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request.
                 invalid_argument: A job has a malformed field; `errors` identifies it, for example `jobs[3].queue`. Nothing was stored.
+                Also returned with `contract_violation` if a job does not fit the queue's contract.
+
                 payload_too_large: A payload exceeds 256 KiB, or the body exceeds 4 MiB. Nothing was stored.
                 already_exists: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
                 unfinished job of another `type` has the `unique_key`.
@@ -2371,6 +2605,7 @@ class Operations:
                 not_found: No job has this ID.
                 failed_precondition: The job has not finished. Also returned with `stale_base` if the job validates an integration whose paths have a conflicting
                 change; see retryJob.
+                Also returned with `contract_violation` if the job does not fit the queue's contract.
 
                 already_exists: Another unfinished job in this queue has the same `unique_key`.
         """
@@ -2417,6 +2652,7 @@ class Operations:
                 failed_precondition: The job is not `dead` or `cancelled`. Also returned with `stale_base` if the job validates an integration whose paths
                 have a conflicting change, made either between that integration and its `base`, or later from a `base` older than that
                 integration. Integrate the change again.
+                Also returned with `contract_violation` if the job does not fit the queue's contract.
 
                 already_exists: Another unfinished job in this queue has the same `unique_key`.
         """
@@ -3377,6 +3613,8 @@ class Operations:
                 invalid_argument: The `schedule` in the path is malformed.
                 not_found: The schedule does not exist, or the credential has no access to its queue.
                 failed_precondition: The stored job template cannot be read and must be set again.
+                Also returned with `contract_violation` if the job does not fit the queue's contract.
+
         """
         from agwp._generated import parameters
 
@@ -3470,6 +3708,8 @@ class Operations:
                 unauthenticated: The credential is invalid, or a required credential is missing.
                 permission_denied: The credential lacks the `enqueue` scope or access to a queue in the request.
                 invalid_argument: A field is malformed, or `cron` or `job` is missing for a new schedule; `errors` identifies the field.
+                Also returned with `contract_violation` if the job does not fit the queue's contract.
+
                 payload_too_large: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
         """
         from agwp._generated import parameters
@@ -3686,6 +3926,7 @@ class Operations:
                 unauthenticated: The credential is invalid, or a required credential is missing.
                 permission_denied: The credential lacks the `work` scope, or the request has children and it lacks the `enqueue` scope or access to their queues.
                 invalid_argument: A field is missing, malformed or out of range, `wait` differs from that of the stored step, or a child's sequence rejects the child.
+                Also returned with `contract_violation` if a child does not fit the queue's contract.
 
                 not_found: The job does not exist, or the caller does not currently hold it.
                 payload_too_large: The value exceeds 64 KiB, a payload exceeds 256 KiB, or the job would exceed a limit on its steps.

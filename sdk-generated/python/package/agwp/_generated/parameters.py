@@ -62,6 +62,38 @@ def list_audit_events() -> Callable[..., Message]:
 
 
 @cache
+def check_queue_contract() -> Callable[..., Message]:
+    class _CheckQueueContract(Message, title="check_queue_contract"):
+        queue: Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]
+
+    return _CheckQueueContract
+
+
+@cache
+def get_queue_contract() -> Callable[..., Message]:
+    class _GetQueueContract(Message, title="get_queue_contract"):
+        queue: Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]
+
+    return _GetQueueContract
+
+
+@cache
+def remove_queue_contract() -> Callable[..., Message]:
+    class _RemoveQueueContract(Message, title="remove_queue_contract"):
+        queue: Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]
+
+    return _RemoveQueueContract
+
+
+@cache
+def set_queue_contract() -> Callable[..., Message]:
+    class _SetQueueContract(Message, title="set_queue_contract"):
+        queue: Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]
+
+    return _SetQueueContract
+
+
+@cache
 def watch_events() -> Callable[..., Message]:
     class _WatchEvents(Message, title="watch_events"):
         queue: Optional[Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]] = None

@@ -278,6 +278,122 @@ class Operations {
         }, messages.ListAuditEventsResponseFromJSON, page);
     }
     /**
+     * Check a contract against a queue\'s jobs.
+     *
+     * Validates the document, and then the queue's schedules and its queued and claimed jobs against the document. Changes nothing. Jobs
+     * are checked from the oldest to the newest, for at most 10 seconds. Dead letters are exempt.
+     *
+     *
+     * If the response is lost, the request is retried automatically.
+     *
+     * @param queue The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `read` scope or access to the queue.
+     * - `invalid_argument`: A field is malformed, or the document is not a valid contract; `errors` identifies the place.
+     * - `payload_too_large`: The document exceeds 256 KiB, or the body exceeds 4 MiB.
+     */
+    checkQueueContract(queue, request, options = {}) {
+        return this.#caller.json({
+            name: 'checkQueueContract',
+            response: 'ContractCheck',
+            request: (parameters) => new apis.ContractsApi().checkQueueContractRequestOpts(parameters),
+            path: { queue, },
+            parameters: {},
+            body: { parameter: 'checkQueueContractRequest', of: 'CheckQueueContractRequest', given: request },
+            repeat: true,
+            options,
+        }, messages.ContractCheckFromJSON);
+    }
+    /**
+     * Get a queue\'s contract.
+     *
+     * Returns the OpenAPI document that describes the queue's job types. Any scope allows this call, so that producers and workers can
+     * generate their types from the document.
+     *
+     *
+     * @param queue The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential has no scope, or lacks access to the queue.
+     * - `invalid_argument`: The `queue` in the path is malformed.
+     * - `not_found`: The queue has no contract.
+     */
+    getQueueContract(queue, options = {}) {
+        return this.#caller.json({
+            name: 'getQueueContract',
+            response: 'QueueContract',
+            request: (parameters) => new apis.ContractsApi().getQueueContractRequestOpts(parameters),
+            path: { queue, },
+            parameters: {},
+            options,
+        }, messages.QueueContractFromJSON);
+    }
+    /**
+     * Remove a queue\'s contract.
+     *
+     * Stops validating the queue's payloads and results, and returns the contract that was removed.
+     *
+     * If the response is lost, the request is not retried; read the current state to see whether it took effect.
+     *
+     * @param queue The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `operate` scope or access to the queue.
+     * - `invalid_argument`: The `queue` in the path is malformed.
+     * - `not_found`: The queue has no contract.
+     */
+    removeQueueContract(queue, options = {}) {
+        return this.#caller.json({
+            name: 'removeQueueContract',
+            response: 'QueueContract',
+            request: (parameters) => new apis.ContractsApi().removeQueueContractRequestOpts(parameters),
+            path: { queue, },
+            parameters: {},
+            repeat: false,
+            options,
+        }, messages.QueueContractFromJSON);
+    }
+    /**
+     * Set or replace a queue\'s contract.
+     *
+     * Stores the document as a new revision, and creates the queue if it does not exist. From then on, the server validates the payload
+     * of each job that enters the queue, and the result of each completion with the outcome `passed`. Setting the current document again
+     * changes nothing.
+     *
+     * The call first runs the check of checkQueueContract. It does not compare the document with the previous one:
+     * `agwp queues contract set` does that, and reports whom a change breaks.
+     *
+     *
+     * If the response is lost, the request is retried automatically.
+     *
+     * @param queue The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `operate` scope or access to the queue.
+     * - `invalid_argument`: A field is malformed, or the document is not a valid contract; `errors` identifies the place.
+     * - `failed_precondition`: The current revision is not `expected_revision` (`stale_revision`), or an unfinished job or a schedule does not fit the document
+     * or could not be checked in time (`contract_violation`).
+     *
+     * - `payload_too_large`: The document exceeds 256 KiB, or the body exceeds 4 MiB.
+     */
+    setQueueContract(queue, request, options = {}) {
+        return this.#caller.json({
+            name: 'setQueueContract',
+            response: 'QueueContract',
+            request: (parameters) => new apis.ContractsApi().setQueueContractRequestOpts(parameters),
+            path: { queue, },
+            parameters: {},
+            body: { parameter: 'setQueueContractRequest', of: 'SetQueueContractRequest', given: request },
+            repeat: true,
+            options,
+        }, messages.QueueContractFromJSON);
+    }
+    /**
      * Watch job and queue events.
      *
      * Long-polls for the next audit log events that match the filters, and returns them in order. Pass `last_seq` from the response as
@@ -447,6 +563,7 @@ class Operations {
      *
      * - `invalid_argument`: A field is missing, malformed or out of range, a path is invalid or duplicated, the paths exceed the total size limit, or the
      * `request_id` was used for a different change; `errors` identifies the field.
+     * Also returned with `contract_violation` if the validation job does not fit the queue's contract.
      *
      * - `failed_precondition`: A path is not covered by a current lease of the caller, or has changed since `base`; `errors` identifies the first such path and
      * `reason` gives the cause. Also returned if `base` is not an integration in this repository. Nothing was stored.
@@ -668,6 +785,8 @@ class Operations {
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
      * - `permission_denied`: The credential lacks the `work` scope or access to a queue in the request.
      * - `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
+     * Also returned with `contract_violation` if the result does not fit the queue's contract.
+     *
      * - `not_found`: No job has this ID.
      * - `failed_precondition`: The caller does not currently hold the job, the job has finished, a `fencing_token` that the server or the queue requires is
      * missing, or the call lacks the kind of attestation that the queue requires. Nothing was stored.
@@ -764,6 +883,8 @@ class Operations {
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
      * - `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request.
      * - `invalid_argument`: A field is missing, malformed or out of range; `errors` identifies the field.
+     * Also returned with `contract_violation` if the job does not fit the queue's contract.
+     *
      * - `payload_too_large`: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
      * - `already_exists`: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
      * unfinished job of another `type` has the `unique_key`.
@@ -799,6 +920,8 @@ class Operations {
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
      * - `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request.
      * - `invalid_argument`: A job has a malformed field; `errors` identifies it, for example `jobs[3].queue`. Nothing was stored.
+     * Also returned with `contract_violation` if a job does not fit the queue's contract.
+     *
      * - `payload_too_large`: A payload exceeds 256 KiB, or the body exceeds 4 MiB. Nothing was stored.
      * - `already_exists`: A `request_id` was used for another job within 24 hours, or its job has been deleted, with the reason `removed`. Or an
      * unfinished job of another `type` has the `unique_key`.
@@ -1139,6 +1262,7 @@ class Operations {
      * - `not_found`: No job has this ID.
      * - `failed_precondition`: The job has not finished. Also returned with `stale_base` if the job validates an integration whose paths have a conflicting
      * change; see retryJob.
+     * Also returned with `contract_violation` if the job does not fit the queue's contract.
      *
      * - `already_exists`: Another unfinished job in this queue has the same `unique_key`.
      */
@@ -1172,6 +1296,7 @@ class Operations {
      * - `failed_precondition`: The job is not `dead` or `cancelled`. Also returned with `stale_base` if the job validates an integration whose paths
      * have a conflicting change, made either between that integration and its `base`, or later from a `base` older than that
      * integration. Integrate the change again.
+     * Also returned with `contract_violation` if the job does not fit the queue's contract.
      *
      * - `already_exists`: Another unfinished job in this queue has the same `unique_key`.
      */
@@ -1645,6 +1770,8 @@ class Operations {
      * - `invalid_argument`: The `schedule` in the path is malformed.
      * - `not_found`: The schedule does not exist, or the credential has no access to its queue.
      * - `failed_precondition`: The stored job template cannot be read and must be set again.
+     * Also returned with `contract_violation` if the job does not fit the queue's contract.
+     *
      */
     runSchedule(schedule, options = {}) {
         return this.#caller.json({
@@ -1674,6 +1801,8 @@ class Operations {
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
      * - `permission_denied`: The credential lacks the `enqueue` scope or access to a queue in the request.
      * - `invalid_argument`: A field is malformed, or `cron` or `job` is missing for a new schedule; `errors` identifies the field.
+     * Also returned with `contract_violation` if the job does not fit the queue's contract.
+     *
      * - `payload_too_large`: The payload exceeds 256 KiB, or the body exceeds 4 MiB.
      */
     updateSchedule(schedule, request, options = {}) {
@@ -1768,6 +1897,7 @@ class Operations {
      * - `unauthenticated`: The credential is invalid, or a required credential is missing.
      * - `permission_denied`: The credential lacks the `work` scope, or the request has children and it lacks the `enqueue` scope or access to their queues.
      * - `invalid_argument`: A field is missing, malformed or out of range, `wait` differs from that of the stored step, or a child's sequence rejects the child.
+     * Also returned with `contract_violation` if a child does not fit the queue's contract.
      *
      * - `not_found`: The job does not exist, or the caller does not currently hold it.
      * - `payload_too_large`: The value exceeds 64 KiB, a payload exceeds 256 KiB, or the job would exceed a limit on its steps.

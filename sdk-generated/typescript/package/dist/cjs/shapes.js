@@ -105,6 +105,9 @@ exports.SHAPES = {
         state: {},
         type: {},
     },
+    CheckQueueContractRequest: {
+        document: { required: true, },
+    },
     ClaimJobRequest: {
         queues: { required: true, list: true, },
         worker: { required: true, },
@@ -136,6 +139,19 @@ exports.SHAPES = {
     CompleteJobsRequest: {
         completions: { required: true, of: 'JobCompletion', list: true, },
         omitJobs: {},
+    },
+    ContractCheck: {
+        complete: { required: true, },
+        checkedJobs: { required: true, },
+        invalidJobs: { required: true, },
+        checkedSchedules: { required: true, },
+        invalidSchedules: { required: true, },
+        violations: { of: 'ContractViolation', list: true, },
+    },
+    ContractViolation: {
+        jobId: {},
+        schedule: {},
+        errors: { required: true, of: 'FieldError', list: true, },
     },
     CountJobsResponse: {
         groups: { required: true, of: 'JobGroup', list: true, },
@@ -545,6 +561,14 @@ exports.SHAPES = {
         demand: {},
         oldestReadyAgeSeconds: {},
         haltedSequences: {},
+        contractRevision: {},
+    },
+    QueueContract: {
+        queue: { required: true, },
+        revision: { required: true, },
+        document: { required: true, },
+        principal: { required: true, },
+        createdAt: { required: true, },
     },
     QueueDepth: {
         queued: { required: true, },
@@ -643,6 +667,11 @@ exports.SHAPES = {
         sequenceMode: {},
         type: {},
         haltOnFailure: {},
+    },
+    SetQueueContractRequest: {
+        document: { required: true, },
+        expectedRevision: {},
+        force: {},
     },
     Step: {
         name: { required: true, },

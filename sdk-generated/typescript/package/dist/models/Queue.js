@@ -55,6 +55,7 @@ export function QueueFromJSONTyped(json, ignoreDiscriminator) {
         'demand': json['demand'] == null ? undefined : json['demand'],
         'oldestReadyAgeSeconds': json['oldest_ready_age_seconds'] == null ? undefined : json['oldest_ready_age_seconds'],
         'haltedSequences': json['halted_sequences'] == null ? undefined : json['halted_sequences'],
+        'contractRevision': json['contract_revision'] == null ? undefined : json['contract_revision'],
     };
 }
 export function QueueToJSON(json) {
@@ -95,5 +96,6 @@ export function QueueToJSONTyped(value, ignoreDiscriminator = false) {
         'demand': value['demand'],
         'oldest_ready_age_seconds': value['oldestReadyAgeSeconds'],
         'halted_sequences': value['haltedSequences'],
+        'contract_revision': value['contractRevision'],
     };
 }

@@ -64,6 +64,8 @@ export interface Problem {
      * For any call: `slow_body` (the request body timed out; nothing was applied, so the request can be retried
      * unchanged).
      * For sequences: `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry).
+     * For queues with a contract: `contract_violation` (a payload, a result or a job type does not fit the contract) and
+     * `stale_revision` (the contract has changed since the caller read it).
      *
      */
     reason?: string;

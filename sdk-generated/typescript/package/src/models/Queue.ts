@@ -184,6 +184,10 @@ export interface Queue {
      * How many sequences of the queue a dead or failed job halts. Absent if there are none. listJobs finds them by `halts_sequence`.
      */
     haltedSequences?: number | bigint;
+    /**
+     * The revision of the queue's contract. Absent if the queue has none.
+     */
+    contractRevision?: number;
 }
 
 /**
@@ -236,6 +240,7 @@ export function QueueFromJSONTyped(json: any, ignoreDiscriminator: boolean): Que
         'demand': json['demand'] == null ? undefined : json['demand'],
         'oldestReadyAgeSeconds': json['oldest_ready_age_seconds'] == null ? undefined : json['oldest_ready_age_seconds'],
         'haltedSequences': json['halted_sequences'] == null ? undefined : json['halted_sequences'],
+        'contractRevision': json['contract_revision'] == null ? undefined : json['contract_revision'],
     };
 }
 
@@ -280,5 +285,6 @@ export function QueueToJSONTyped(value?: Queue | null, ignoreDiscriminator: bool
         'demand': value['demand'],
         'oldest_ready_age_seconds': value['oldestReadyAgeSeconds'],
         'halted_sequences': value['haltedSequences'],
+        'contract_revision': value['contractRevision'],
     };
 }

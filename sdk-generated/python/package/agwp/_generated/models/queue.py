@@ -134,3 +134,6 @@ class Queue(Answer):
     halted_sequences: Optional[Annotated[int, Field(strict=True)]] = None
     r"""How many sequences of the queue a dead or failed job halts. Absent if there are none. listJobs finds them by `halts_sequence`.
     """
+    contract_revision: Optional[Annotated[int, Field(strict=True)]] = None
+    r"""The revision of the queue's contract. Absent if the queue has none.
+    """

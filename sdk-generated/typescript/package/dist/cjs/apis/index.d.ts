@@ -3,6 +3,7 @@
 export * from './AccessApi.js';
 export * from './ArtifactsApi.js';
 export * from './AuditApi.js';
+export * from './ContractsApi.js';
 export * from './EventsApi.js';
 export * from './GatesApi.js';
 export * from './IntegrationsApi.js';

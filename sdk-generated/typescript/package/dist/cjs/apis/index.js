@@ -21,6 +21,7 @@ Object.defineProperty(exports, "__esModule", { value: true });
 __exportStar(require("./AccessApi.js"), exports);
 __exportStar(require("./ArtifactsApi.js"), exports);
 __exportStar(require("./AuditApi.js"), exports);
+__exportStar(require("./ContractsApi.js"), exports);
 __exportStar(require("./EventsApi.js"), exports);
 __exportStar(require("./GatesApi.js"), exports);
 __exportStar(require("./IntegrationsApi.js"), exports);

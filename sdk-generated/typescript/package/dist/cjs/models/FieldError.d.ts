@@ -7,7 +7,9 @@
  */
 export interface FieldError {
     /**
-     * The path of the field in the request, for example `jobs[3].queue`.
+     * The path of the field in the request, for example `jobs[3].queue`. A place inside a payload, a result or a contract follows as a
+     * JSON pointer, for example `jobs[3].payload/lines/0/amount`.
+     *
      */
     field: string;
     /**

@@ -161,6 +161,10 @@ export interface Queue {
      * How many sequences of the queue a dead or failed job halts. Absent if there are none. listJobs finds them by `halts_sequence`.
      */
     haltedSequences?: number | bigint;
+    /**
+     * The revision of the queue's contract. Absent if the queue has none.
+     */
+    contractRevision?: number;
 }
 /**
  * Check if a given object implements the Queue interface.

@@ -133,6 +133,9 @@ public final class Authentication implements ContainerRequestFilter {
   }
 
   private static void checkScopes(Caller caller, Set<Scope> needed) {
+    if (needed.isEmpty() && caller.scopes().isEmpty()) {
+      throw new ApiException(PERMISSION_DENIED, "this credential of " + caller.principal() + " has no scope");
+    }
     for (Scope scope : needed) {
       if (!caller.scopes().contains(scope)) {
         throw new ApiException(PERMISSION_DENIED, "this credential of " + caller.principal() + " lacks the scope " + scope.word());

@@ -13,7 +13,7 @@ import java.util.stream.StreamSupport;
 final class OperationScopes {
   private final Map<String, Set<Scope>> byOperation;
 
-  /** @throws IllegalStateException when an operation names none, so that none is ever served to everybody by an oversight */
+  /** @throws IllegalStateException when an operation has no x-scopes, so that none is ever served to everybody by an oversight */
   OperationScopes(Contract contract) {
     byOperation = contract.operations().stream().collect(toMap(Contract.Operation::id, OperationScopes::scopes));
   }
@@ -22,7 +22,7 @@ final class OperationScopes {
     Set<Scope> scopes = StreamSupport.stream(operation.node().path("x-scopes").spliterator(), false)
         .map(word -> Scope.of(word.asText()).orElseThrow(() -> new IllegalStateException(operation.id() + " requires an unknown scope")))
         .collect(toUnmodifiableSet());
-    if (scopes.isEmpty()) {
+    if (!operation.node().path("x-scopes").isArray()) {
       throw new IllegalStateException(operation.id() + " has no x-scopes");
     }
     return scopes;

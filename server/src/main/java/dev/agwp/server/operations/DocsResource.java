@@ -96,7 +96,7 @@ public final class DocsResource {
   /** Copies {@code x-scopes} and {@code x-error-codes} into descriptions, because Swagger UI does not display extensions. */
   private static void showExtensions(ObjectNode operation) {
     String scopes = operation.get("x-scopes").valueStream().map(scope -> "`" + scope.asText() + "`").collect(joining(", "));
-    operation.put("description", "**Required scope:** " + scopes + "\n\n" + operation.get("description").asText());
+    operation.put("description", "**Required scope:** " + (scopes.isEmpty() ? "any" : scopes) + "\n\n" + operation.get("description").asText());
     Map<Integer, String> causes = operation.get("x-error-codes").propertyStream().collect(groupingBy(
         error -> ErrorCode.valueOf(error.getKey().toUpperCase(Locale.ROOT)).status(),
         mapping(error -> "`" + error.getKey() + "`: " + error.getValue().asText().strip(), joining("\n\n"))));

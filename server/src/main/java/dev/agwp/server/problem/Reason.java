@@ -20,7 +20,9 @@ public enum Reason {
   STALE_BASE,
   REMOVED,
   SLOW_BODY,
-  SUPERSEDED;
+  SUPERSEDED,
+  CONTRACT_VIOLATION,
+  STALE_REVISION;
 
   /** The reason as the contract writes it, for example {@code not_holder}. */
   public String word() {

@@ -37,7 +37,9 @@ public enum EventKind {
   WEBHOOK_UPDATED,
   WEBHOOK_REMOVED,
   JOB_STEP_SAVED,
-  JOB_SKIPPED;
+  JOB_SKIPPED,
+  CONTRACT_UPDATED,
+  CONTRACT_REMOVED;
 
   /** The kind as the contract writes it, for example {@code job_claimed}. */
   public String word() {

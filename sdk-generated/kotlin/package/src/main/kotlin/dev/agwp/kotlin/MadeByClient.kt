@@ -27,6 +27,10 @@ internal fun filled(message: ChangeJobsRequest): ChangeJobsRequest = message.cop
   requestId = message.requestId ?: UUID.randomUUID().toString(),
 )
 
+internal fun filled(message: CheckQueueContractRequest): CheckQueueContractRequest = message.copy(
+  document = message.document.inPlainJson("document"),
+)
+
 internal fun filled(message: ClaimJobRequest): ClaimJobRequest = message.copy(
   requestId = message.requestId ?: UUID.randomUUID().toString(),
 )
@@ -124,6 +128,10 @@ internal fun filled(message: ReusableResultQuery): ReusableResultQuery = message
 internal fun filled(message: SaveStepRequest): SaveStepRequest = message.copy(
   `value` = message.`value`?.inPlainJson("value"),
   jobs = message.jobs?.map { filled(it) },
+)
+
+internal fun filled(message: SetQueueContractRequest): SetQueueContractRequest = message.copy(
+  document = message.document.inPlainJson("document"),
 )
 
 internal fun filled(message: UpdateQueueRequest): UpdateQueueRequest = message.copy(

@@ -209,6 +209,97 @@ open class Operations internal constructor(internal val transport: Transport) {
       .query(given("after" to after, "limit" to limit, )), "events.seq", "after") { it.events }
 
   /**
+   * Check a contract against a queue's jobs.
+   *
+   * Validates the document, and then the queue's schedules and its queued and claimed jobs against the document. Changes nothing. Jobs are checked from the oldest to the newest, for at most 10 seconds. Dead letters are exempt.
+   *
+   * If the response is lost, the request is retried automatically.
+   *
+   * @param queue The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+   * @param document The OpenAPI document, as in SetQueueContractRequest: a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
+   * - `unauthenticated`:
+   * - `permission_denied`:
+   * - `invalid_argument`:
+   * - `payload_too_large`:
+   */
+  suspend fun checkQueueContract(queue: String, document: Map<String, Any?>, ): ContractCheck =
+    checkQueueContract(queue, CheckQueueContractRequest(document = document.withItsNulls(), ))
+
+  /** Check a contract against a queue's jobs, using a request object. */
+  suspend fun checkQueueContract(queue: String, request: CheckQueueContractRequest): ContractCheck =
+    transport.carry(Call(ContractCheck::class.java, "POST", "/v1/queues/{queue}/contract/check", queue)
+      .operationId("checkQueueContract")
+      .body(filled(request))
+      .repeatAlways())
+
+  /**
+   * Get a queue's contract.
+   *
+   * Returns the OpenAPI document that describes the queue's job types. Any scope allows this call, so that producers and workers can generate their types from the document.
+   *
+   * @param queue The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
+   * - `unauthenticated`:
+   * - `permission_denied`:
+   * - `invalid_argument`:
+   * - `not_found`:
+   */
+  suspend fun getQueueContract(queue: String, ): QueueContract =
+    transport.carry(Call(QueueContract::class.java, "GET", "/v1/queues/{queue}/contract", queue)
+      .operationId("getQueueContract"))
+
+  /**
+   * Remove a queue's contract.
+   *
+   * Stops validating the queue's payloads and results, and returns the contract that was removed.
+   *
+   * If the response is lost, the request is not retried; read the current state to see whether it took effect.
+   *
+   * @param queue The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
+   * - `unauthenticated`:
+   * - `permission_denied`:
+   * - `invalid_argument`:
+   * - `not_found`:
+   */
+  suspend fun removeQueueContract(queue: String, ): QueueContract =
+    transport.carry(Call(QueueContract::class.java, "POST", "/v1/queues/{queue}/contract/remove", queue)
+      .operationId("removeQueueContract"))
+
+  /**
+   * Set or replace a queue's contract.
+   *
+   * Stores the document as a new revision, and creates the queue if it does not exist. From then on, the server validates the payload of each job that enters the queue, and the result of each completion with the outcome `passed`. Setting the current document again changes nothing.  The call first runs the check of checkQueueContract. It does not compare the document with the previous one: `agwp queues contract set` does that, and reports whom a change breaks.
+   *
+   * If the response is lost, the request is retried automatically.
+   *
+   * @param queue The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+   * @param document A self-contained OpenAPI 3.0 or 3.1 document, as a JSON object of at most 256 KiB in UTF-8, nested at most 64 levels deep. Each job type is a path with a `post` operation, such as `/charge`, and the path `/` describes jobs without a type. The request body is the payload. The 200 response, if it has content, is the result. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+   * @param expectedRevision The revision that the document replaces, 0 to 2147483647. Defaults to 0, which means that the queue has no contract.
+   * @param force True stores the document without checking the queue's jobs and schedules. Jobs that do not fit stay in the queue, and a schedule that does not fit stops running. Defaults to false.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
+   * - `unauthenticated`:
+   * - `permission_denied`:
+   * - `invalid_argument`:
+   * - `failed_precondition`:
+   * - `payload_too_large`:
+   */
+  suspend fun setQueueContract(queue: String, document: Map<String, Any?>, expectedRevision: kotlin.Int? = null, force: kotlin.Boolean? = null, ): QueueContract =
+    setQueueContract(queue, SetQueueContractRequest(document = document.withItsNulls(), expectedRevision = expectedRevision, force = force, ))
+
+  /** Set or replace a queue's contract, using a request object. */
+  suspend fun setQueueContract(queue: String, request: SetQueueContractRequest): QueueContract =
+    transport.carry(Call(QueueContract::class.java, "POST", "/v1/queues/{queue}/contract", queue)
+      .operationId("setQueueContract")
+      .body(filled(request))
+      .repeatAlways())
+
+  /**
    * Watch job and queue events.
    *
    * Long-polls for the next audit log events that match the filters, and returns them in order. Pass `last_seq` from the response as `after` in the next call, to any replica, to receive each event exactly once. A credential restricted to specific queues receives only their events. After a restore from backup, later sequence numbers are reused for new events, so ask the operator where to resume.  With `Accept: text/event-stream`, the response is an open stream of Server-Sent Events. Each event has its `seq` as `id` and a JSON AuditEvent as `data`. The `Last-Event-ID` header overrides `after`. The server sends a keep-alive comment after `wait_seconds` of inactivity, or after 15 seconds if that is 0. It sends no more until the client has read the pending data, and disconnects a client that takes a minute to do so. The stream also closes when the credential becomes invalid, or the server stops or loses its database; reconnect to continue. Always set `after` for an EventSource. Some implementations, including Firefox, store no ID before their first event and would miss events while disconnected.

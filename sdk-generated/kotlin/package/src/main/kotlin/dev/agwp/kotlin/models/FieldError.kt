@@ -31,14 +31,14 @@ import com.fasterxml.jackson.annotation.JsonProperty
 /**
  * A validation error for one field.
  *
- * @param `field` The path of the field in the request, for example `jobs[3].queue`.
+ * @param `field` The path of the field in the request, for example `jobs[3].queue`. A place inside a payload, a result or a contract follows as a JSON pointer, for example `jobs[3].payload/lines/0/amount`.
  * @param message The rule that the value violates.
  */
 
 
 data class FieldError (
 
-    /* The path of the field in the request, for example `jobs[3].queue`. */
+    /* The path of the field in the request, for example `jobs[3].queue`. A place inside a payload, a result or a contract follows as a JSON pointer, for example `jobs[3].payload/lines/0/amount`.  */
     @param:JsonProperty("field")
     @get:JsonProperty("field")
     val `field`: kotlin.String,
