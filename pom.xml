@@ -514,7 +514,7 @@
             <licenseMerges>
               <licenseMerge>Apache-2.0|Apache 2.0|Apache License 2.0|Apache License, 2.0|Apache License, Version 2.0</licenseMerge>
               <licenseMerge>Apache-2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0</licenseMerge>
-              <licenseMerge>Apache-2.0|The Apache Software License, version 2.0</licenseMerge>
+              <licenseMerge>Apache-2.0|The Apache Software License, version 2.0|Apache License Version 2.0</licenseMerge>
               <licenseMerge>BSD-2-Clause|BSD 2-Clause</licenseMerge>
               <licenseMerge>BSD-3-Clause|BSD|EDL 1.0|Eclipse Distribution License - v 1.0|Modified BSD</licenseMerge>
               <licenseMerge>EPL-2.0|EPL 2.0|Eclipse Public License v. 2.0</licenseMerge>
