@@ -18,6 +18,18 @@
       <artifactId>agwp-worker</artifactId>
     </dependency>
     <dependency>
+      <!-- agwp queues contract set compares documents. -->
+      <groupId>dev.agwp</groupId>
+      <artifactId>agwp-contract-diff</artifactId>
+      <exclusions>
+        <exclusion>
+          <!-- A queue's contract is never a Swagger 2.0 document. -->
+          <groupId>io.swagger.parser.v3</groupId>
+          <artifactId>swagger-parser-v2-converter</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- agwp init reads pyproject.toml. -->
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-toml</artifactId>

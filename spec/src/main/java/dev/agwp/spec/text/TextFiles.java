@@ -53,8 +53,17 @@ public final class TextFiles {
 
   /** Returns the content of a file, for a parser that decodes it. */
   public static byte[] bytes(Path file) throws FileSystemException {
+    return bytes(file, false);
+  }
+
+  /** As {@link #bytes(Path)}, but reads standard input if the file is {@code -}. */
+  public static byte[] bytesOrStandardInput(Path file) throws FileSystemException {
+    return bytes(file, file.toString().equals("-"));
+  }
+
+  private static byte[] bytes(Path file, boolean isStandardInput) throws FileSystemException {
     byte[] content;
-    try (InputStream in = Files.newInputStream(file)) {
+    try (InputStream in = isStandardInput ? System.in : Files.newInputStream(file)) {
       content = in.readNBytes(MAX_BYTES + 1);
     } catch (NoSuchFileException missing) {
       throw failure(file, "does not exist");

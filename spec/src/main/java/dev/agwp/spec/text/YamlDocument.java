@@ -30,6 +30,7 @@ public final class YamlDocument extends TreeReader {
   private static final int MAX_DEPTH = 100;
   private static final Resolver CORE_SCHEMA = new CoreSchema();
 
+  private final String text;
   private final String file;
   /** By collection of {@link #written}, then by key or index. The root is the key "" of a missing node. */
   private final IdentityHashMap<JsonNode, Map<String, Source>> sources = new IdentityHashMap<>();
@@ -41,6 +42,7 @@ public final class YamlDocument extends TreeReader {
 
   private YamlDocument(String text, String file) throws IOException {
     super(YamlEventParser.open(text, MAX_CHARACTERS, false), MAX_VALUES, MAX_DEPTH);
+    this.text = text;
     this.file = file;
     written = read();
     root = written.isMissingNode() ? NODES.nullNode() : written.deepCopy();
@@ -82,6 +84,11 @@ public final class YamlDocument extends TreeReader {
 
   public JsonNode root() {
     return root;
+  }
+
+  /** Returns the decoded content of the file. */
+  public String text() {
+    return text;
   }
 
   /** Returns {@code FILE:LINE} of the value, or of its nearest ancestor if the file does not have the value. */

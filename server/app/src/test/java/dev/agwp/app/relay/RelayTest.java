@@ -115,6 +115,29 @@ final class RelayTest {
   }
 
   @EveryDatabase
+  void rows_that_violate_the_contract_are_set_aside_and_the_others_are_sent(TestDatabase database) throws Exception {
+    Api api = database.serve();
+    api.post("/v1/queues/q/contract", """
+        {"document": {"openapi": "3.1.0", "info": {"title": "Q", "version": "1"}, "paths": {"/": {"post": {
+          "requestBody": {"content": {"application/json": {
+            "schema": {"type": "object", "required": ["v"], "properties": {"v": {"type": "integer"}}}}}},
+          "responses": {"200": {"description": "Done"}}}}}}}""").ok();
+    try (TestDatabase application = Outboxes.ofSameKindAs(database)) {
+      Outboxes.insert(application, withValue("1"), withValue("\"two\""), withValue("3"), JOB, "{\"queue\": \"other\", \"payload\": {\"w\": 5}}",
+          "{\"queue\": \"q\", \"type\": \"refund\", \"payload\": {\"v\": 6}}", withValue("7"));
+
+      Ran relay = relay(application, api);
+
+      assertThat(relay.output()).contains("Rows enqueued: 4. Rows set aside: 3.");
+      assertThat(database.rows("select payload from job_definition order by seq"))
+          .containsExactly("{\"v\":1}", "{\"v\":3}", "{\"w\":5}", "{\"v\":7}");
+      assertThat(application.rows("select error from agwp_outbox order by position")).zipSatisfy(
+          List.of(": payload/v must", ": payload/v is required", ": type "),
+          (error, expected) -> assertThat(error).contains("does not fit the contract", expected));
+    }
+  }
+
+  @EveryDatabase
   void credential_without_the_scope_leaves_the_rows_unsent(TestDatabase database, @TempDir Path directory) throws Exception {
     Path token = Files.writeString(directory.resolve("token"), database.aToken("relay", Scope.READ));
     Api api = database.serve();

@@ -62,7 +62,7 @@ final class Failures {
           : "See " + server.program() + " jobs list, queues, schedules or webhooks for existing names and IDs.";
       case "unavailable" -> CHECK_SERVER;
       case "internal" -> "The server's log has the cause.";
-      default -> "";
+      default -> "contract_violation".equals(failure.reason()) ? "See " + server.program() + " queues contract get QUEUE." : "";
     };
     return new CallFailed(failure.status(), (detail.replaceFirst("\\.?$", ". ") + nextStep).strip());
   }

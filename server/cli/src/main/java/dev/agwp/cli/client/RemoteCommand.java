@@ -50,9 +50,11 @@ public abstract class RemoteCommand implements Callable<Integer> {
   @Override
   public final Integer call() {
     // Else "queues --server URL pause q" would pause the queue of another server.
-    command.parent().commandLine().getParseResult().matchedOptions().stream().findFirst().ifPresent(early -> {
-      throw wrong("Specify " + early.longestName() + " after " + command.name());
-    });
+    for (CommandSpec outer = command.parent(); outer != null; outer = outer.parent()) {
+      outer.commandLine().getParseResult().matchedOptions().stream().findFirst().ifPresent(early -> {
+        throw wrong("Specify " + early.longestName() + " after " + command.name());
+      });
+    }
     // As of a variable that is not set. In a path it would name the list of all, which "jobs wait" would wait for without end.
     for (PositionalParamSpec each : command.positionalParameters()) {
       if (each.originalStringValues().contains("") && !"".equals(each.defaultValue())) {

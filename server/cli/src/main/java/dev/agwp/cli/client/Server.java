@@ -66,8 +66,13 @@ public final class Server {
     try {
       return call.get();
     } catch (AgwpException failure) {
-      throw Failures.explain(this, failure);
+      throw explainReadOnly(failure);
     }
+  }
+
+  /** As {@link #explain}, for a call that changes nothing. */
+  public CallFailed explainReadOnly(AgwpException failure) {
+    return Failures.explain(this, failure);
   }
 
   /** Returns the name of the running program, for hints on what to run next. */

@@ -3,6 +3,7 @@ package dev.agwp.cli.queues;
 import dev.agwp.cli.client.Listing;
 import dev.agwp.cli.client.RemoteCommand;
 import dev.agwp.cli.client.Server;
+import dev.agwp.cli.contracts.ContractCommand;
 import dev.agwp.cli.output.Table;
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.Queries.ListQueuesQuery;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Parameters;
     name = "queues",
     description = QueueListing.DESCRIPTION,
     subcommands = {QueuesCommand.ListQueues.class, QueuesCommand.One.class, QueuesCommand.SetOne.class, QueuesCommand.Pause.class,
-        QueuesCommand.Resume.class})
+        QueuesCommand.Resume.class, ContractCommand.class})
 @SuppressWarnings("NullAway.Init") // picocli sets the fields.
 public final class QueuesCommand extends QueueListing {
   /** The list omits each queue's unfenced calls and attestation faults, which only {@code getQueue} returns. */
@@ -31,7 +32,7 @@ public final class QueuesCommand extends QueueListing {
   @Command(name = "list", description = QueueListing.DESCRIPTION)
   static final class ListQueues extends QueueListing {}
 
-  @Command(name = "show", description = "Shows all fields of a queue, including its limits, timeout, retry policy and retention.")
+  @Command(name = "show", description = "Shows all fields of a queue, including its limits, timeout, retry policy, retention and contract revision.")
   static final class One extends Listing<Queue> {
     @Parameters(paramLabel = "QUEUE", description = "Queue name.")
     private String name;
