@@ -204,7 +204,8 @@ func (p postponement) report() (*CompleteJobRequest, *FailJobRequest, *ReleaseJo
 // inPlaceOf is what is reported when the server has rejected an outcome. Only a retry stays one: after a completion, the work is done.
 func inPlaceOf(outcome Outcome, refusal error, secrets *secrets) Outcome {
 	var rejection *Error
-	if errors.As(refusal, &rejection) && slices.ContainsFunc(rejection.FieldErrors, func(each FieldError) bool { return each.Field == "result" }) {
+	isResult := func(each FieldError) bool { return each.Field == "result" }
+	if errors.As(refusal, &rejection) && (rejection.Reason == ReasonContractViolation || slices.ContainsFunc(rejection.FieldErrors, isResult)) {
 		return Dead(reasonInvalidResult, cut("the server rejected the result: "+withoutValue(refusal)))
 	}
 	why := cut(secrets.mask("the outcome was refused: " + refusal.Error()))

@@ -53,7 +53,9 @@ def _fields(value: object) -> dict[str, object] | None:
 def _comparable(value: object) -> object:
     """``==`` ignores the scale of a decimal and the offset of a time."""
     if isinstance(value, Decimal):
-        return value.as_tuple()
+        # 1E+2 and 100 both have no decimal places.
+        sign, _, exponent = parts = value.as_tuple()
+        return (sign, value, min(exponent, 0)) if isinstance(exponent, int) else parts
     return value.isoformat() if isinstance(value, datetime) else value
 
 

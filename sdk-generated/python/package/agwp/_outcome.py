@@ -6,6 +6,7 @@ import contextlib
 import json
 from typing import Any, Callable, Dict, Optional, Union, cast
 
+from agwp._errors import AgwpError
 from agwp._generated.messages import Attestation, CompleteJobRequest, FailJobRequest, JobOutcome, ReleaseJobRequest
 from agwp._masking import mask_secrets
 from agwp._message import encode_scalar
@@ -230,8 +231,10 @@ def masked(outcome: Outcome, mask: Callable[[str], str]) -> Outcome:
     return Outcome(None, request.model_copy(update={"message": mask(request.message)[:TEXT_CHARS_MAX]}))
 
 
-def in_place_of(outcome: Outcome, refusal: Exception) -> Outcome:
+def in_place_of(outcome: Outcome, refusal: AgwpError) -> Outcome:
     """What is reported when the server has refused an outcome. Only a retry stays one: after a completion, the work is done."""
+    if refusal.reason == "contract_violation":
+        return invalid_result(f"the server rejected the result: {refusal}")
     make = Outcome.retry if is_retry(outcome) else Outcome.dead
     return make("outcome_refused", cut(f"the outcome was refused: {refusal}"))
 

@@ -11,7 +11,7 @@ from typing import Any, cast
 from pydantic import BaseModel, PydanticUserError, RootModel, TypeAdapter
 from pydantic_core import to_jsonable_python
 
-from agwp._portable import SERIALIZERS
+from agwp._portable import SERIALIZERS, ContractModel
 
 _SCALARS = frozenset((str, int, float, bool, type(None)))
 
@@ -40,12 +40,17 @@ def unset_nones(value: Any) -> Any:
         return unset_nones(value.root)
     elif issubclass(kind, BaseModel):
         members = vars(cast(object, value)).items()
-        unset = {name: True for name, member in members if member is None and name not in value.model_fields_set}
+        unset = {name: True for name, member in members if member is None and _is_absent(value, name)}
     elif dataclasses.is_dataclass(kind):
         members = [(field.name, getattr(value, field.name, None)) for field in dataclasses.fields(value)]
     else:
         return None
     return {**unset, **{key: inner for key, member in members if (inner := unset_nones(member))}} or None
+
+
+def _is_absent(model: BaseModel, name: str) -> bool:
+    """Whether None in this field stands for an absent field instead of null."""
+    return name not in model.model_fields_set or (isinstance(model, ContractModel) and type(model).model_fields[name].default is None)
 
 
 def sort_sets(encoded: object, dumped: object) -> object:

@@ -67,7 +67,7 @@ class WorkerListener:
         """A job was claimed and its handler begins."""
 
     def reported(self, job: Job, outcome: Outcome) -> None:
-        """The server has taken the outcome: the handler's, or ``outcome_refused`` when it did not take that."""
+        """The server has taken the outcome: the handler's, or ``invalid_result`` or ``outcome_refused`` if the server rejected that."""
 
     def released(self, job: Job) -> None:
         """The claim went back unused, since the worker drains, the handler postponed the job, or the job waits for its children."""

@@ -82,10 +82,7 @@ export class Reports {
         return { result: 'unknown' };
       }
       // The outcome itself was refused, for example a summary that is too long. Silence would leave the job to its lease.
-      const why = clipped(`the outcome was refused: ${messageOf(refused)}`);
-      // After a completion the work is done, and a retry would repeat it.
-      const instead =
-        completion !== undefined || outcome.failure().terminal ? Outcome.dead('outcome_refused', why) : Outcome.retry('outcome_refused', why);
+      const instead = inPlaceOf(outcome, refused);
       return { ...(await this.#fail(claim, { ...instead.failure(), claimNext })), instead };
     }
   }
@@ -193,4 +190,15 @@ function sha256(body: Uint8Array): string {
 
 function messageOf(refused: unknown): string {
   return refused instanceof Error ? refused.message : String(refused);
+}
+
+/** Returns the failure to report after the server has rejected an outcome. */
+function inPlaceOf(outcome: Outcome, rejection: unknown): Outcome {
+  if (rejection instanceof AgwpError && rejection.reason === 'contract_violation') {
+    return Outcome.dead('invalid_result', clipped(`the server rejected the result: ${rejection.message}`));
+  }
+  const why = clipped(`the outcome was refused: ${messageOf(rejection)}`);
+  // After a completion the work is done, and a retry would repeat it.
+  const isFinal = outcome.completion() !== undefined || outcome.failure().terminal;
+  return isFinal ? Outcome.dead('outcome_refused', why) : Outcome.retry('outcome_refused', why);
 }

@@ -68,7 +68,7 @@ export interface WorkerListener {
   heartbeatFailed?(job: Job, problem: AgwpError): void;
   /** The handler threw; the attempt is about to be reported as failed. Without this method, the worker emits a process warning. */
   handlerFailed?(job: Job, thrown: unknown): void;
-  /** The server has taken the outcome: the handler's, or a failure with the reason `outcome_refused` where it refused that. */
+  /** The server has taken the outcome: the handler's, or a failure with the reason `invalid_result` or `outcome_refused` if it rejected that. */
   reported?(job: Job, outcome: Outcome): void;
   /** The claim went back unused, since the worker drains, the handler postponed the job, or the job waits for its children. */
   released?(job: Job): void;

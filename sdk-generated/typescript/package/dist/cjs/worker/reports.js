@@ -56,9 +56,7 @@ class Reports {
                 return { result: 'unknown' };
             }
             // The outcome itself was refused, for example a summary that is too long. Silence would leave the job to its lease.
-            const why = (0, outcome_js_1.clipped)(`the outcome was refused: ${messageOf(refused)}`);
-            // After a completion the work is done, and a retry would repeat it.
-            const instead = completion !== undefined || outcome.failure().terminal ? outcome_js_1.Outcome.dead('outcome_refused', why) : outcome_js_1.Outcome.retry('outcome_refused', why);
+            const instead = inPlaceOf(outcome, refused);
             return { ...(await this.#fail(claim, { ...instead.failure(), claimNext })), instead };
         }
     }
@@ -145,4 +143,14 @@ function sha256(body) {
 }
 function messageOf(refused) {
     return refused instanceof Error ? refused.message : String(refused);
+}
+/** Returns the failure to report after the server has rejected an outcome. */
+function inPlaceOf(outcome, rejection) {
+    if (rejection instanceof errors_js_1.AgwpError && rejection.reason === 'contract_violation') {
+        return outcome_js_1.Outcome.dead('invalid_result', (0, outcome_js_1.clipped)(`the server rejected the result: ${rejection.message}`));
+    }
+    const why = (0, outcome_js_1.clipped)(`the outcome was refused: ${messageOf(rejection)}`);
+    // After a completion the work is done, and a retry would repeat it.
+    const isFinal = outcome.completion() !== undefined || outcome.failure().terminal;
+    return isFinal ? outcome_js_1.Outcome.dead('outcome_refused', why) : outcome_js_1.Outcome.retry('outcome_refused', why);
 }

@@ -3,11 +3,15 @@ package dev.agwp.compat.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.compat.Between;
 import dev.agwp.compat.Driver;
 import dev.agwp.sdk.JobState;
+import dev.agwp.sdk.model.EnqueueJobRequest;
+import dev.agwp.sdk.model.Job;
+import dev.agwp.sdk.model.SetQueueContractRequest;
 import dev.agwp.sdk.testing.FaultProxy;
 import dev.agwp.sdk.testing.FaultProxy.Fault;
 import dev.agwp.sdk.testing.SharedServer;
@@ -16,7 +20,10 @@ import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -34,6 +41,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 public final class SharedCallsConformanceTest extends DrivenWorker {
   private static final int AT_ONCE = 20;
   private static final String FAIL_MANY = "/v1/jobs/fail ";
+  private static final TypeReference<Map<String, Object>> OBJECT = new TypeReference<>() {};
+  /** The drivers complete jobs without a result, which only the type {@code count} requires. */
+  private static final String CONTRACT = """
+      openapi: 3.1.0, info: {title: Counts, version: '1'}, paths: {
+        /: {post: {requestBody: {content: {application/json: {schema: {type: object}}}}, responses: {'200': {description: Done}}}},
+        /count: {post: {requestBody: {content: {application/json: {schema: {type: object}}}}, responses: {'200': {description: The total,
+          content: {application/json: {schema: {type: object, required: [total], properties: {total: {type: integer}}}}}}}}}}""";
 
   SharedCallsConformanceTest(String language) {
     super(language);
@@ -132,6 +146,39 @@ public final class SharedCallsConformanceTest extends DrivenWorker {
       assertThat(client.getJob(jobId).getSummary()).isEqualTo("fine");
       assertThat(client.getJob(jobId).getAttempts()).isEqualTo(1);
     });
+  }
+
+  @Test
+  @DisplayName("A result that the queue's contract rejects makes its job dead immediately, alone or in a batch")
+  void a_result_that_the_contract_rejects_is_final() {
+    client.setQueueContract(queue, new SetQueueContractRequest().document(new ObjectMapper().convertValue(message(CONTRACT), OBJECT)));
+    start(600, AT_ONCE);
+    String alone = enqueueWithRequiredResult();
+    finishAndAwait(List.of(alone));
+    assertThat(proxy.count(alone + "/complete ")).isEqualTo(1);
+    assertRejectedByContract(alone);
+
+    await().atMost(WITHIN).pollInSameThread().until(() -> {
+      List<String> rejected = Stream.generate(this::enqueueWithRequiredResult).limit(AT_ONCE / 2).toList();
+      List<String> accepted = enqueue(AT_ONCE / 2);
+      finishAndAwait(IntStream.range(0, AT_ONCE).mapToObj(i -> (i % 2 == 0 ? rejected : accepted).get(i / 2)).toList());
+
+      rejected.forEach(this::assertRejectedByContract);
+      assertThat(accepted).extracting(jobId -> client.getJob(jobId).getOutcome()).containsOnly("passed");
+      return bodies(COMPLETE_MANY).stream()
+          .anyMatch(body -> rejected.stream().anyMatch(body::contains) && accepted.stream().anyMatch(body::contains));
+    });
+  }
+
+  private String enqueueWithRequiredResult() {
+    return client.enqueueJob(new EnqueueJobRequest().queue(queue).type("count").maxAttempts(3L)).getJobId();
+  }
+
+  private void assertRejectedByContract(String jobId) {
+    Job job = client.getJob(jobId);
+    assertThat(job.getState()).isEqualTo(JobState.DEAD);
+    assertThat(job.getLastError().getReason()).isEqualTo("invalid_result");
+    assertThat(job.getLastError().getMessage()).contains("the result does not fit the contract of the queue " + queue + ": result");
   }
 
   @Test
