@@ -57,6 +57,7 @@
     <openapi-generator.version>7.25.0</openapi-generator.version>
     <jersey.version>4.0.3</jersey.version>
     <grizzly.version>4.1.0</grizzly.version>
+    <itu.version>1.14.0</itu.version>
     <jackson.version>2.23.1</jackson.version>
     <protobuf.version>4.36.2</protobuf.version>
     <protobuf-compiler.version>4.36.2</protobuf-compiler.version>

@@ -157,6 +157,13 @@
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
       <version>${json-schema-validator.version}</version>
+      <exclusions>
+        <exclusion>
+          <!-- Only for the library's date-time format, which contracts do not use. -->
+          <groupId>com.ethlo.time</groupId>
+          <artifactId>itu</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.cronutils</groupId>
@@ -246,6 +253,13 @@
       <groupId>io.opentelemetry.proto</groupId>
       <artifactId>opentelemetry-proto</artifactId>
       <version>${opentelemetry-proto.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Lets the schema validator check the times in responses strictly. -->
+      <groupId>com.ethlo.time</groupId>
+      <artifactId>itu</artifactId>
+      <version>${itu.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

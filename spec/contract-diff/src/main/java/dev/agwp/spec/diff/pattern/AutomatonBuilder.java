@@ -1,5 +1,9 @@
 package dev.agwp.spec.diff.pattern;
 
+import dev.agwp.spec.pattern.Alphabet;
+import dev.agwp.spec.pattern.EcmaParser;
+import dev.agwp.spec.pattern.PatternBuilder;
+import dev.agwp.spec.pattern.PatternException;
 import dk.brics.automaton.Automaton;
 import dk.brics.automaton.State;
 import dk.brics.automaton.Transition;
@@ -8,14 +12,38 @@ import java.util.Collections;
 import java.util.List;
 
 /** Combines automata within a size limit. The library has no limit of its own, so each operation's cost is estimated before it runs. */
-final class AutomatonBuilder {
+final class AutomatonBuilder implements PatternBuilder<Automaton> {
   private static final long MAX_TRANSITIONS = 1_000_000;
   /** A state with its hash set takes about as much memory as this many transitions. */
   private static final int STATE_COST = 5;
 
   private long transitions;
 
-  Automaton anyOf(BitSet symbols) throws UndecidableException {
+  private AutomatonBuilder() {}
+
+  /** Returns a nondeterministic automaton of all strings that contain a match. The library's own syntax is a different language. */
+  static Automaton containing(String pattern) throws UndecidableException {
+    AutomatonBuilder builder = new AutomatonBuilder();
+    try {
+      Automaton match = EcmaParser.parse(pattern, builder);
+      Automaton anything = builder.anyOf(Alphabet.all()).repeat();
+      return builder.sequence(List.of(anything, match, anything));
+    } catch (PatternException rejected) {
+      throw switch (rejected.kind()) {
+        case MALFORMED -> UndecidableException.malformed();
+        case UNSUPPORTED -> UndecidableException.unsupported(rejected.syntax());
+        case TOO_LARGE -> UndecidableException.tooLarge();
+      };
+    }
+  }
+
+  @Override
+  public Automaton symbol(char symbol) {
+    return Automaton.makeChar(symbol);
+  }
+
+  @Override
+  public Automaton anyOf(BitSet symbols) throws PatternException {
     Automaton automaton = new Automaton();
     State end = new State();
     end.setAccept(true);
@@ -26,7 +54,8 @@ final class AutomatonBuilder {
     return automaton;
   }
 
-  Automaton union(List<Automaton> parts) throws UndecidableException {
+  @Override
+  public Automaton union(List<Automaton> parts) throws PatternException {
     if (parts.size() == 1) {
       return parts.get(0);
     }
@@ -36,7 +65,8 @@ final class AutomatonBuilder {
     return Automaton.union(parts);
   }
 
-  Automaton sequence(List<Automaton> parts) throws UndecidableException {
+  @Override
+  public Automaton sequence(List<Automaton> parts) throws PatternException {
     if (parts.size() == 1) {
       return parts.get(0);
     }
@@ -44,18 +74,20 @@ final class AutomatonBuilder {
     return Automaton.concatenate(parts);
   }
 
-  Automaton atLeast(Automaton part, int min) throws UndecidableException {
+  @Override
+  public Automaton atLeast(Automaton part, int min) throws PatternException {
     chargeSequence(Collections.nCopies(min + 2, part));
     return part.repeat(min);
   }
 
-  Automaton between(Automaton part, int min, int max) throws UndecidableException {
+  @Override
+  public Automaton between(Automaton part, int min, int max) throws PatternException {
     chargeSequence(Collections.nCopies(max, part));
     return part.repeat(min, max);
   }
 
   /** Concatenation copies a part's first transitions to every state at which the preceding parts can end. */
-  private void chargeSequence(List<Automaton> parts) throws UndecidableException {
+  private void chargeSequence(List<Automaton> parts) throws PatternException {
     long ends = 0;
     for (Automaton part : parts) {
       transitions += ends * (1 + part.getInitialState().getTransitions().size());
@@ -64,12 +96,12 @@ final class AutomatonBuilder {
     }
   }
 
-  private void chargeCopy(Automaton part) throws UndecidableException {
+  private void chargeCopy(Automaton part) throws PatternException {
     for (State state : part.getStates()) {
       transitions += STATE_COST + state.getTransitions().size();
     }
     if (transitions > MAX_TRANSITIONS) {
-      throw UndecidableException.tooLarge();
+      throw PatternException.tooLarge();
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.agwp.spec.diff.pattern;
 
+import dev.agwp.spec.pattern.Alphabet;
 import dk.brics.automaton.Automaton;
 import dk.brics.automaton.State;
 import java.util.ArrayDeque;
@@ -36,9 +37,9 @@ public final class PatternSearch {
 
   /** An empty pattern matches every string. */
   public PatternSearch(List<String> accepting, String rejecting) throws UndecidableException {
-    automata.add(EcmaParser.parse(rejecting));
+    automata.add(AutomatonBuilder.containing(rejecting));
     for (String pattern : accepting) {
-      automata.add(EcmaParser.parse(pattern));
+      automata.add(AutomatonBuilder.containing(pattern));
     }
   }
 

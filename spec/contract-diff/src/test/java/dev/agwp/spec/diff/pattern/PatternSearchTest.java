@@ -3,6 +3,7 @@ package dev.agwp.spec.diff.pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.agwp.spec.pattern.Alphabet;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
-package dev.agwp.spec.diff.pattern;
+package dev.agwp.spec.pattern;
 
-import dk.brics.automaton.Automaton;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -8,11 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Translates an ECMA-262 pattern into a nondeterministic automaton; the library's own syntax is a different language. Anchors become transitions on
- * {@link Alphabet#START} and {@link Alphabet#END}. Syntax that suggests another dialect, such as {@code \A} or {@code [[:alpha:]]}, is unsupported,
- * because its ECMA-262 meaning is not what the server enforces.
+ * Parses an ECMA-262 pattern that describes a regular language. Anchors become the symbols {@link Alphabet#START} and {@link Alphabet#END}. Syntax
+ * that suggests another dialect, such as {@code \A} or {@code [[:alpha:]]}, is unsupported, because it means something else in ECMA-262.
  */
-final class EcmaParser {
+public final class EcmaParser<T> {
   private static final int MAX_DEPTH = 50;
   private static final int MAX_COUNT_DIGITS = 6;
   private static final Pattern COUNT = Pattern.compile("\\{(\\d+)(?:,(\\d*))?}");
@@ -27,44 +25,42 @@ final class EcmaParser {
   private static final String LINE_TERMINATORS = "\n\n\r\r\u2028\u2029";
   private static final String WHITESPACE = "\t\r  \u00a0\u00a0\u1680\u1680\u2000\u200a\u2028\u2029\u202f\u202f\u205f\u205f\u3000\u3000\ufeff\ufeff";
 
-  private final AutomatonBuilder builder = new AutomatonBuilder();
+  private final PatternBuilder<T> builder;
   private final String source;
   private final Matcher token;
   private int position;
 
-  private EcmaParser(String source) {
+  private EcmaParser(String source, PatternBuilder<T> builder) {
     this.source = source;
+    this.builder = builder;
     token = COUNT.matcher(source);
   }
 
-  /** The automaton of all strings that contain a match. */
-  static Automaton parse(String pattern) throws UndecidableException {
-    EcmaParser parser = new EcmaParser(pattern);
-    Automaton match = parser.alternatives(0);
-    if (parser.position < pattern.length()) {
-      throw UndecidableException.malformed();
-    }
-    Automaton anything = parser.builder.anyOf(Alphabet.all()).repeat();
-    return parser.builder.sequence(List.of(anything, match, anything));
+  /** Returns what the builder makes of the whole pattern. */
+  public static <T> T parse(String pattern, PatternBuilder<T> builder) throws PatternException {
+    EcmaParser<T> parser = new EcmaParser<>(pattern, builder);
+    T match = parser.alternatives(0);
+    require(parser.position == pattern.length());
+    return match;
   }
 
-  private Automaton alternatives(int depth) throws UndecidableException {
+  private T alternatives(int depth) throws PatternException {
     if (depth > MAX_DEPTH) {
-      throw UndecidableException.tooLarge();
+      throw PatternException.tooLarge();
     }
-    List<Automaton> alternatives = new ArrayList<>();
+    List<T> alternatives = new ArrayList<>();
     do {
-      List<Automaton> terms = new ArrayList<>();
+      List<T> terms = new ArrayList<>();
       while (position < source.length() && "|)".indexOf(source.charAt(position)) < 0) {
-        terms.add(consume('^') ? Automaton.makeChar(Alphabet.START) : consume('$') ? Automaton.makeChar(Alphabet.END) : quantified(atom(depth)));
+        terms.add(consume('^') ? builder.symbol(Alphabet.START) : consume('$') ? builder.symbol(Alphabet.END) : quantified(atom(depth)));
       }
       alternatives.add(builder.sequence(terms));
     } while (consume('|'));
     return builder.union(alternatives);
   }
 
-  private Automaton quantified(Automaton atom) throws UndecidableException {
-    Automaton repeated;
+  private T quantified(T atom) throws PatternException {
+    T repeated;
     if (consume('*')) {
       repeated = builder.atLeast(atom, 0);
     } else if (consume('+')) {
@@ -81,9 +77,9 @@ final class EcmaParser {
     return repeated;
   }
 
-  private Automaton counted(Automaton atom, String min, String max) throws UndecidableException {
+  private T counted(T atom, String min, String max) throws PatternException {
     if (Math.max(min.length(), max.length()) > MAX_COUNT_DIGITS) {
-      throw UndecidableException.tooLarge();
+      throw PatternException.tooLarge();
     }
     if (max.isEmpty()) {
       return builder.atLeast(atom, Integer.parseInt(min));
@@ -92,12 +88,12 @@ final class EcmaParser {
     return builder.between(atom, Integer.parseInt(min), Integer.parseInt(max));
   }
 
-  private Automaton atom(int depth) throws UndecidableException {
+  private T atom(int depth) throws PatternException {
     reject(UNSUPPORTED_ATOM);
     require("*+?".indexOf(source.charAt(position)) < 0 && !consume(COUNT));
     if (consume('(')) {
       consume(GROUP_PREFIX);
-      Automaton group = alternatives(depth + 1);
+      T group = alternatives(depth + 1);
       require(consume(')'));
       return group;
     }
@@ -107,10 +103,10 @@ final class EcmaParser {
     if (consume('[')) {
       return builder.anyOf(characterClass());
     }
-    return consume(CLASS_ESCAPE) ? builder.anyOf(classEscape()) : Automaton.makeChar(character(false));
+    return consume(CLASS_ESCAPE) ? builder.anyOf(classEscape()) : builder.symbol(character(false));
   }
 
-  private BitSet characterClass() throws UndecidableException {
+  private BitSet characterClass() throws PatternException {
     boolean negated = consume('^');
     BitSet members = new BitSet();
     while (!consume(']')) {
@@ -132,7 +128,7 @@ final class EcmaParser {
     return negated ? Alphabet.complement(members) : members;
   }
 
-  private BitSet classEscape() throws UndecidableException {
+  private BitSet classEscape() throws PatternException {
     char letter = token.group(1).charAt(0);
     BitSet members = switch (Character.toLowerCase(letter)) {
       case 'd' -> Alphabet.ranges("09");
@@ -141,21 +137,21 @@ final class EcmaParser {
       default -> Alphabet.category(token.group(2));
     };
     if (members.isEmpty()) {
-      throw UndecidableException.unsupported(token.group());
+      throw PatternException.unsupported(token.group());
     }
     return Character.isUpperCase(letter) ? Alphabet.complement(members) : members;
   }
 
-  private char character(boolean inClass) throws UndecidableException {
+  private char character(boolean inClass) throws PatternException {
     int start = position;
     int codePoint = consume('\\') ? escape(inClass) : next();
     if (!Character.isBmpCodePoint(codePoint) || Character.isSurrogate((char) codePoint)) {
-      throw UndecidableException.unsupported(source.substring(start, position));
+      throw PatternException.unsupported(source.substring(start, position));
     }
     return (char) codePoint;
   }
 
-  private int escape(boolean inClass) throws UndecidableException {
+  private int escape(boolean inClass) throws PatternException {
     if (consume(HEX_ESCAPE)) {
       return Integer.parseInt(token.group().replaceAll("[xu{}]", ""), 16);
     }
@@ -171,12 +167,12 @@ final class EcmaParser {
       return "\t\n\013\f\r\b".charAt(control);
     }
     if (Character.isLetterOrDigit(escaped)) {
-      throw UndecidableException.unsupported("\\" + Character.toString(escaped));
+      throw PatternException.unsupported("\\" + Character.toString(escaped));
     }
     return escaped;
   }
 
-  private int next() throws UndecidableException {
+  private int next() throws PatternException {
     require(position < source.length());
     int codePoint = source.codePointAt(position);
     position += Character.charCount(codePoint);
@@ -196,15 +192,15 @@ final class EcmaParser {
     return found;
   }
 
-  private void reject(Pattern unsupported) throws UndecidableException {
+  private void reject(Pattern unsupported) throws PatternException {
     if (consume(unsupported)) {
-      throw UndecidableException.unsupported(token.group());
+      throw PatternException.unsupported(token.group());
     }
   }
 
-  private static void require(boolean wellFormed) throws UndecidableException {
+  private static void require(boolean wellFormed) throws PatternException {
     if (!wellFormed) {
-      throw UndecidableException.malformed();
+      throw PatternException.malformed();
     }
   }
 }
