@@ -75,7 +75,7 @@ final class ContractDialect {
     return SchemaRegistry.withDialect(dialect.build(), registry -> registry.schemaRegistryConfig(config));
   }
 
-  private static Check fromLibrary(Keyword keyword, Site site) {
+  private static Check fromLibrary(KeywordType keyword, Site site) {
     KeywordValidator validator = keyword.newValidator(site.location(), site.argument(), site.parent(), site.context());
     int size = READ_IN_FULL.contains(keyword.getValue()) ? site.argument().toString().length() : site.argument().size();
     long steps = (long) STEPS_PER_MEMBER * size;
