@@ -2317,7 +2317,7 @@ paths:
       summary: Check a contract against a queue's jobs
       description: |
         Validates the document, and then the queue's schedules and its queued and claimed jobs against the document. Changes nothing. Jobs
-        are checked from the oldest to the newest, for at most 10 seconds. Dead letters are exempt.
+        are checked from the oldest to the newest, for at most 5 seconds. Dead letters are exempt.
       x-error-codes:
         unauthenticated: The credential is invalid, or a required credential is missing.
         permission_denied: The credential lacks the `read` scope or access to the queue.

@@ -33,3 +33,15 @@
     - {is: first key up to its rate, operation: claimJob, body: {queues: ["${name}"], worker: w, max_jobs: 2, lease_seconds: 3600}}
     - {is: waits for the rate, operation: getJob, in_path: {job_id: "${third}"}}
     - {is: demand, operation: getQueue, in_path: {queue: "${name}"}}
+- conversation: queue.contract
+  calls:
+    - {is: job without a type, operation: enqueueJob, keep: {old: /job_id}, body: {queue: "${name}"}}
+    - {is: checked, operation: checkQueueContract, in_path: {queue: "${name}"}, body: {document: {openapi: 3.1.0, info: {title: t, version: "1"}, paths: {/ping: {post: {}}}}}}
+    - {is: refused, operation: setQueueContract, in_path: {queue: "${name}"}, body: {document: {openapi: 3.1.0, info: {title: t, version: "1"}, paths: {/ping: {post: {}}}}}}
+    - {is: forced, operation: setQueueContract, in_path: {queue: "${name}"}, body: {force: true, document: {openapi: 3.1.0, info: {title: t, version: "1"}, paths: {/ping: {post: {}}}}}}
+    - {is: stale, operation: setQueueContract, in_path: {queue: "${name}"}, body: {document: {openapi: 3.1.0, info: {title: t, version: "2"}, paths: {/ping: {post: {}}}}}}
+    - {is: known type, operation: enqueueJob, body: {queue: "${name}", type: ping}}
+    - {is: unknown field, operation: enqueueJob, body: {queue: "${name}", type: ping, payload: {n: 1}}}
+    - {is: revision, operation: getQueue, in_path: {queue: "${name}"}}
+    - {is: removed, operation: removeQueueContract, in_path: {queue: "${name}"}}
+    - {is: none, operation: getQueueContract, in_path: {queue: "${name}"}}

@@ -6,6 +6,7 @@ import dev.agwp.server.attestation.AttestationMapper;
 import dev.agwp.server.attestation.KeyMapper;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
+import dev.agwp.server.contract.ContractMapper;
 import dev.agwp.server.gate.resource.GateMapper;
 import dev.agwp.server.job.SearchIndexes;
 import dev.agwp.server.job.artifact.ArtifactMapper;
@@ -129,7 +130,7 @@ public final class AgwpDatabase {
             JobChangeMapper.class, DependencyMapper.class, WebhookMapper.class, BookmarkMapper.class, KeptKeyMapper.class, HistoryMapper.class,
             ArtifactMapper.class, ReuseMapper.class, GateMapper.class, RequestMapper.class, SequenceMapper.class, DeadlineMapper.class,
             StepMapper.class, FairMapper.class, ParkingMapper.class,
-            EnqueueMapper.class, StateMapper.class, AttemptErrorMapper.class, RemovalMapper.class, CountMapper.class),
+            EnqueueMapper.class, StateMapper.class, AttemptErrorMapper.class, RemovalMapper.class, CountMapper.class, ContractMapper.class),
         Map.of(NewQueues.class, () -> new NewQueues(knownQueues), AfterCommit.class, AfterCommit::new, AuditLog.class, AuditLog::new,
             SettledPortion.class, SettledPortion::new, JobCounts.class, JobCounts::new, LateJobs.class, LateJobs::new));
   }

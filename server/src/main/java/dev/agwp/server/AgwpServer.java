@@ -9,6 +9,7 @@ import dev.agwp.server.audit.AuditResource;
 import dev.agwp.server.audit.CheckpointFiles;
 import dev.agwp.server.audit.ReadAudit;
 import dev.agwp.server.audit.Sequencer;
+import dev.agwp.server.contract.ContractResource;
 import dev.agwp.server.event.EventResource;
 import dev.agwp.server.event.EventWaiters;
 import dev.agwp.server.event.StreamedAnswers;
@@ -170,6 +171,7 @@ public final class AgwpServer implements AutoCloseable {
         new JobResource(jobs, jobWaiters),
         new QueueResource(readQueues, new UpdateQueue(database, signals, limitedQueues, new KeyIndex(database, options.db())),
             new ReadHistory(database)),
+        new ContractResource(database),
         new WorkerResource(database),
         new JobChangeResource(database),
         new LogResource(database, logWaiters, options.jobLogBytesMax(), options.requireFencing()),

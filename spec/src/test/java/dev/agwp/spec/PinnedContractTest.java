@@ -46,7 +46,14 @@ final class PinnedContractTest {
         "retain_attestations_seconds", "concurrency_limit", "concurrency_limit_per_key", "rate_limit", "rate_limit_period_seconds",
         "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons",
         "max_attempts", "dead_letter_queue", "retry_jitter_percent", "timeout_seconds", "keep_key_after_cancel",
-        "fair", "rate_limit_per_key", "rate_limit_per_key_period_seconds", "demand", "oldest_ready_age_seconds", "halted_sequences");
+        "fair", "rate_limit_per_key", "rate_limit_per_key_period_seconds", "demand", "oldest_ready_age_seconds", "halted_sequences",
+        "contract_revision");
+    assertThat(numbers("QueueContract")).containsExactly("queue", "revision", "document", "principal", "created_at");
+    assertThat(numbers("SetQueueContractRequest")).containsExactly("document", "expected_revision", "force");
+    assertThat(numbers("CheckQueueContractRequest")).containsExactly("document");
+    assertThat(numbers("ContractCheck"))
+        .containsExactly("complete", "checked_jobs", "invalid_jobs", "checked_schedules", "invalid_schedules", "violations");
+    assertThat(numbers("ContractViolation")).containsExactly("job_id", "schedule", "errors");
     assertThat(numbers("AttestationFaults")).containsExactly("principal", "worker", "kind", "completions", "last_at");
     assertThat(contract.schema("AttestationFaults").at("/properties/kind/x-protobuf-enum").toString())
         .isEqualTo("{\"malformed\":1,\"over_limit\":2,\"not_a_statement\":3,\"old_statement\":4,\"other_job\":5,\"other_principal\":6,"
@@ -233,7 +240,9 @@ final class PinnedContractTest {
             "removeWebhook post /v1/webhooks/{webhook}/remove", "watchEvents get /v1/events", "acquireLease post /v1/leases",
             "renewLease post /v1/leases/{lease_id}/renew", "releaseLease post /v1/leases/{lease_id}/release", "listLeases get /v1/leases",
             "integrate post /v1/integrations", "getIntegration get /v1/integrations/{integration_id}",
-            "listIntegrations get /v1/integrations", "skipJob post /v1/jobs/{job_id}/skip");
+            "listIntegrations get /v1/integrations", "skipJob post /v1/jobs/{job_id}/skip",
+            "getQueueContract get /v1/queues/{queue}/contract", "setQueueContract post /v1/queues/{queue}/contract",
+            "checkQueueContract post /v1/queues/{queue}/contract/check", "removeQueueContract post /v1/queues/{queue}/contract/remove");
   }
 
   @Test
@@ -246,7 +255,7 @@ final class PinnedContractTest {
         "[\"unknown_job\",\"not_holder\",\"stale_fencing_token\",\"fencing_token_required\",\"job_ended\",\"job_cancelled\","
             + "\"attestation_required\",\"attestation_unsigned\",\"attestation_invalid\",\"attestation_mismatch\","
             + "\"unknown_lease\",\"lease_held\",\"lease_released\",\"lease_expired\",\"unknown_integration\",\"stale_base\",\"removed\","
-            + "\"slow_body\",\"superseded\"]");
+            + "\"slow_body\",\"superseded\",\"contract_violation\",\"stale_revision\"]");
   }
 
   @Test

@@ -151,8 +151,27 @@ final class Stage {
       plain.post("/v1/jobs", job);
     } else if (operation.id().equals("getQueueHistory")) {
       history("h" + queue);
+    } else if (operation.path().contains("/contract")) {
+      contract("c" + queue);
     }
     values.put("ChangeJobsRequest.state", NODES.textNode("queued"));
+  }
+
+  /** A queue with a contract, and with a job and a schedule that do not fit the document of the call. */
+  private void contract(String queue) {
+    ObjectNode document = NODES.objectNode().put("openapi", "3.1.0");
+    document.putObject("info").put("title", "Orders ü").put("version", "1");
+    ObjectNode changed = document.deepCopy();
+    document.putObject("paths").putObject("/charge").putObject("post");
+    changed.putObject("paths").putObject("/refund").putObject("post");
+    plain.post("/v1/queues/" + queue + "/contract", NODES.objectNode().set("document", document));
+    ObjectNode job = NODES.objectNode().put("queue", queue).put("type", "charge");
+    plain.post("/v1/jobs", job);
+    make("schedule", queue, NODES.objectNode().put("cron", "0 0 29 2 *").set("job", job));
+    values.put("queue", NODES.textNode(queue));
+    values.put("document", changed);
+    values.put("expected_revision", NODES.numberNode(1));
+    values.put("force", NODES.booleanNode(true));
   }
 
   /** A claimed job with two files, or one that depends on such a job. */

@@ -17,6 +17,7 @@ import dev.agwp.server.job.write.WriteResult.RetryAlone;
 import dev.agwp.server.message.EnqueueJobRequest;
 import dev.agwp.server.message.Job;
 import dev.agwp.server.message.SequenceMode;
+import dev.agwp.server.problem.ErrorCode;
 import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.request.RequestMemory;
 import dev.agwp.server.storage.Database;
@@ -72,8 +73,13 @@ public final class EnqueueJob {
   }
 
   /** Stores a job in the caller's transaction. Returns false if an unfinished job has its unique key. */
-  public boolean store(Transaction tx, NewJob job) {
-    return !writes.enqueue(tx, EnqueueCall.of(List.of(job))).isEmpty();
+  public boolean store(Transaction tx, NewJob job, String prefix) {
+    return !writes.enqueue(tx, new EnqueueCall(List.of(job), null, RequestIds.NONE, place -> prefix, null)).isEmpty();
+  }
+
+  /** Throws an error with the code if the job of a schedule does not fit the contract of its queue. */
+  public void checkRun(Transaction tx, String schedule, NewJob job, ErrorCode code) {
+    writes.payloads().check(tx, job, code, "the job of schedule " + schedule, "job.");
   }
 
   /** Stores a job in the caller's transaction, or returns the unfinished job with its unique key. */
@@ -99,7 +105,7 @@ public final class EnqueueJob {
     });
   }
 
-  private static List<NewJob> newJobs(Caller caller, List<EnqueueJobRequest> requests, String parentId) {
+  private List<NewJob> newJobs(Caller caller, List<EnqueueJobRequest> requests, String parentId) {
     List<NewJob> jobs = new ArrayList<>();
     for (int place = 0; place < requests.size(); place++) {
       String prefix = IN_BATCH.apply(place);
@@ -119,15 +125,15 @@ public final class EnqueueJob {
     return newJob(caller, request, "job.", null, true);
   }
 
-  private static NewJob newJob(Caller caller, EnqueueJobRequest request, String prefix, String parentId, boolean scheduled) {
+  private NewJob newJob(Caller caller, EnqueueJobRequest request, String prefix, String parentId, boolean scheduled) {
     EnqueueRules.check(request, prefix);
-    Map<String, Object> payload = request.getPayload() == null ? JsonObject.read("{}") : request.getPayload();
+    String payload = request.getPayload() == null ? "{}" : JsonObject.text(prefix + "payload", request.getPayload());
     SequenceOptions sequence = SequenceOptions.of(request, !scheduled);
     boolean retriesLong = sequence != null && sequence.hasMode(SequenceMode.WAIT) && (!scheduled || sequence.haltOnFailure());
     return new NewJob(
         NewJob.newId(),
         request.getQueue(),
-        JsonObject.text(prefix + "payload", payload),
+        payload,
         request.getPriority() == null ? DEFAULT_PRIORITY : request.getPriority(),
         Timestamps.toMillis(request.getRunAt()),
         request.getMaxAttempts(),
@@ -138,7 +144,8 @@ public final class EnqueueJob {
         request.getTraceparent() == null ? caller.traceparent() : request.getTraceparent(),
         labels(request.getLabels()),
         JobOptions.of(request, sequence, parentId),
-        caller);
+        caller,
+        writes.payloads().precheck(request.getQueue(), request.getType(), payload));
   }
 
   private static String labels(List<String> labels) {

@@ -120,13 +120,13 @@ final class HolderCallExecutor {
 
   private WriteResult commitAlone(Deadline deadline, OfHolder call) {
     try {
-      return writer.commitAlone(deadline, call, tx -> Rejections.explainMiss(tx, call));
+      return writer.commitAlone(deadline, call, tx -> rejections.explainMiss(tx, call));
     } catch (UniqueViolation duplicateClaim) {
       if (call.next() == null) {
         throw duplicateClaim;
       }
       // Another delivery of the same claim_next committed first. The second attempt finds its job.
-      return writer.commitAlone(deadline, call, tx -> Rejections.explainMiss(tx, call));
+      return writer.commitAlone(deadline, call, tx -> rejections.explainMiss(tx, call));
     }
   }
 }

@@ -33,7 +33,7 @@ public record JobOperations(
       Database database, JobWrites writes, JobClaimer claimer, ClaimWaiters waiters, MeterRegistry metrics,
       WorkerContacts contacts, boolean fencingRequired, boolean compress) {
     BatchWriter writer = new BatchWriter(database, writes, claimer, metrics);
-    Rejections rejections = new Rejections(database);
+    Rejections rejections = new Rejections(database, writes.results());
     HolderCallExecutor executor = new HolderCallExecutor(database, writer, rejections, contacts, fencingRequired);
     return new JobOperations(
         new EnqueueJob(database, writer, writes),

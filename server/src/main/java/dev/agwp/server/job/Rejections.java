@@ -8,6 +8,7 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
+import dev.agwp.server.contract.ResultValidator;
 import dev.agwp.server.job.store.ClaimMapper;
 import dev.agwp.server.job.store.Completion;
 import dev.agwp.server.job.store.Heartbeat;
@@ -38,13 +39,15 @@ import java.util.function.LongFunction;
 /** Determines why holder calls changed no row, and writes an audit event for each rejected completion (ADR-0020). Changes no job. */
 final class Rejections {
   private final Database database;
+  private final ResultValidator results;
 
-  Rejections(Database database) {
+  Rejections(Database database, ResultValidator results) {
     this.database = database;
+    this.results = results;
   }
 
   /** Explains a call that missed in this transaction. A rejection is returned, not thrown, so that its count and audit event are committed. */
-  static WriteResult explainMiss(Transaction tx, OfHolder call) {
+  WriteResult explainMiss(Transaction tx, OfHolder call) {
     JobRow job = JobMapper.of(tx).find(call.jobId());
     if (job == null) {
       return reject(tx, call, null, LostClaim.unknown(tx, call.jobId()));
@@ -61,6 +64,7 @@ final class Rejections {
     }
     if (error == null && call instanceof Completion completion) {
       error = RefusedAttestation.explain(tx, completion, job);
+      error = error == null ? results.explain(tx, completion) : error;
     }
     if (error == null) {
       error = LostClaim.justClaimedAgain(call.call(), lostClaimCode(call));

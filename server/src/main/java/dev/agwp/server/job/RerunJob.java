@@ -55,6 +55,7 @@ public final class RerunJob {
       throw new ApiException(FAILED_PRECONDITION, "job " + jobId + " is " + original.state() + "; only a finished job can be rerun");
     }
     NewJob job = NewJob.rerunOf(original, caller);
+    writes.payloads().check(tx, job, FAILED_PRECONDITION, "job " + jobId, "");
     JobRow copy = writes.enqueue(tx, EnqueueCall.of(List.of(job))).get(job.jobId());
     if (copy == null) {
       throw new ApiException(ALREADY_EXISTS, "another job with the unique key of job " + jobId + " is still queued or claimed");

@@ -19,18 +19,19 @@ import java.sql.SQLException;
  * @param retryJitterPercent null for 50
  * @param timeoutSeconds of jobs that do not set their own; null for none
  * @param keyRateLimit null if unlimited
+ * @param contractRevision null if the queue has no contract
  */
 public record QueueRow(
     String name, boolean paused, boolean requireFencing, String attestation, Integer retainSucceeded, Integer retainDead,
     Integer retainCancelled, Integer retainAttestations, Integer concurrencyLimit, Integer concurrencyLimitPerKey, Integer rateLimit,
     Integer rateLimitPeriodSeconds, Integer retryDelay, Integer retryDelayMax, String nonRetryableReasons, Long maxAttempts,
     String deadLetterQueue, Integer retryJitterPercent, Integer timeoutSeconds, boolean keepKeyAfterCancel, boolean fair,
-    Integer keyRateLimit, Integer keyRatePeriodSeconds) {
+    Integer keyRateLimit, Integer keyRatePeriodSeconds, Integer contractRevision) {
   /** @param row the {@code columns} of QueueMapper.xml, which are in the order of this record */
   public QueueRow(Columns row) throws SQLException {
     this(row.text(), row.bool(), row.bool(), row.text(), row.int32(), row.int32(), row.int32(), row.int32(), row.int32(), row.int32(), row.int32(),
         row.int32(), row.int32(), row.int32(), row.text(), row.int64(), row.text(), row.int32(), row.int32(), row.bool(), row.bool(), row.int32(),
-        row.int32());
+        row.int32(), row.int32());
   }
 
   Queue toMessage(QueueDemand demand) {
@@ -56,6 +57,7 @@ public record QueueRow(
         .timeoutSeconds(timeoutSeconds)
         .keepKeyAfterCancel(keepKeyAfterCancel)
         .fair(fair ? Boolean.TRUE : null)
+        .contractRevision(contractRevision)
         .rateLimitPerKey(keyRateLimit)
         .rateLimitPerKeyPeriodSeconds(keyRateLimit == null ? null : keyRatePeriodSeconds);
   }

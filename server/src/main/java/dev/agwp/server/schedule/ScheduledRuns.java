@@ -7,6 +7,7 @@ import dev.agwp.server.job.EnqueueJob;
 import dev.agwp.server.job.store.NewJob;
 import dev.agwp.server.message.EnqueueJobRequest;
 import dev.agwp.server.problem.ApiException;
+import dev.agwp.server.problem.ErrorCode;
 import dev.agwp.server.queue.AfterCommit;
 import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.Database;
@@ -43,6 +44,7 @@ public final class ScheduledRuns extends DatabaseWork {
   /** For one look, which goes on until all have caught up. */
   private final Set<String> toldMissed = new HashSet<>();
   private final Set<String> toldUnreadable = new HashSet<>();
+  private final Set<String> reportedViolations = new HashSet<>();
   /** The name of the one whose job is being stored; null for none. */
   private String running;
   /** When the last was left out. */
@@ -107,7 +109,8 @@ public final class ScheduledRuns extends DatabaseWork {
       running = due.get(i);
       ScheduleRow schedule = ScheduleMapper.of(tx).find(running);
       chars += schedule.job().length();
-      nextJob(schedule).ifPresent(job -> ScheduleMapper.of(tx).moveOn(run(tx, schedule, job, now)));
+      nextJob(schedule).filter(job -> fitsContract(tx, schedule, job))
+          .ifPresent(job -> ScheduleMapper.of(tx).moveOn(run(tx, schedule, job, now)));
     }
     running = null;
     return true;
@@ -138,6 +141,21 @@ public final class ScheduledRuns extends DatabaseWork {
     return job;
   }
 
+  /** A schedule that does not fit stays due, so that missed_runs applies once its job or the contract has been corrected. */
+  private boolean fitsContract(Transaction tx, ScheduleRow schedule, EnqueueJobRequest job) {
+    try {
+      enqueue.checkRun(tx, schedule.name(), enqueue.newRun(Caller.LOCAL, job), ErrorCode.FAILED_PRECONDITION);
+      reportedViolations.remove(schedule.name());
+      return true;
+    } catch (ApiException violation) {
+      leaveOut(schedule.name());
+      if (reportedViolations.add(schedule.name())) {
+        LOG.warn("schedule {} does not run: {}", schedule.name(), violation.getMessage());
+      }
+      return false;
+    }
+  }
+
   private ScheduleRow run(Transaction tx, ScheduleRow schedule, EnqueueJobRequest job, long now) {
     RunTimes times = RunTimes.of(schedule.cron(), schedule.timeZone());
     long at = schedule.nextAt();
@@ -165,7 +183,7 @@ public final class ScheduledRuns extends DatabaseWork {
     String traceparent = traces.begin(schedule.name(), tx.participant(AfterCommit.class)::tell);
     Caller caller = new Caller(schedule.principal(), Set.of(), NamePatterns.ALL, null, traceparent);
     NewJob job = enqueue.newRun(caller, request);
-    if (!enqueue.store(tx, job)) {
+    if (!enqueue.store(tx, job, "job.")) {
       return schedule;
     }
     return schedule.ran(schedule.nextAt(), job.jobId());

@@ -17,6 +17,7 @@ import dev.agwp.server.http.message.Timestamps;
 import dev.agwp.server.job.EnqueueJob;
 import dev.agwp.server.job.EnqueueJob.Enqueued;
 import dev.agwp.server.job.graph.JobGraph;
+import dev.agwp.server.job.store.NewJob;
 import dev.agwp.server.message.EnqueueJobRequest;
 import dev.agwp.server.message.ListSchedulesResponse;
 import dev.agwp.server.message.Schedule;
@@ -89,7 +90,12 @@ final class Schedules {
       request.setCron(CronSyntax.normalize(request.getCron()));
     }
     String job = request.getJob() == null ? null : checked(context, request.getJob());
-    return database.inTransaction(context.deadline(), tx -> store(tx, caller, name, request, job)).toMessage();
+    return database.inTransaction(context.deadline(), tx -> {
+      if (job != null) {
+        enqueue.checkRun(tx, name, enqueue.newRun(caller, request.getJob()), INVALID_ARGUMENT);
+      }
+      return store(tx, caller, name, request, job);
+    }).toMessage();
   }
 
   private static ScheduleRow store(Transaction tx, Caller caller, String name, UpdateScheduleRequest request, String job) {
@@ -185,7 +191,9 @@ final class Schedules {
       context.memory().requireRecord(schedule.job().getBytes(StandardCharsets.UTF_8).length);
       EnqueueJobRequest template = ScheduleRow.read(schedule.job(), EnqueueJobRequest.class)
           .orElseThrow(() -> new ApiException(FAILED_PRECONDITION, "the job of schedule " + name + " cannot be read; set its job again"));
-      Enqueued enqueued = enqueue.storeOrGet(tx, context.memory(), enqueue.newRun(caller, template));
+      NewJob job = enqueue.newRun(caller, template);
+      enqueue.checkRun(tx, name, job, FAILED_PRECONDITION);
+      Enqueued enqueued = enqueue.storeOrGet(tx, context.memory(), job);
       if (enqueued.stored()) {
         ScheduleMapper.of(tx).moveOn(schedule.ran(Timestamps.toMillis(enqueued.job().getRunAt()), enqueued.job().getJobId()));
       }

@@ -7,7 +7,7 @@
     name, paused, require_fencing, attestation, retain_succeeded, retain_dead, retain_cancelled, retain_attestations,
     concurrency_limit, concurrency_limit_per_key, rate_limit, rate_limit_period_seconds,
     retry_delay, retry_delay_max, non_retryable_reasons, max_attempts, dead_letter_queue, retry_jitter_percent,
-    timeout_seconds, keep_key_after_cancel, fair, key_rate_limit, key_rate_period_seconds
+    timeout_seconds, keep_key_after_cancel, fair, key_rate_limit, key_rate_period_seconds, contract_revision
   </sql>
 
   <!-- A queue exists from its first job, or from when it is said what its jobs must carry. A conflict would wait for who changes the row. -->

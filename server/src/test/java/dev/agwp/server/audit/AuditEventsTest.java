@@ -79,6 +79,9 @@ final class AuditEventsTest {
     changes.put("removeWebhook", () -> api.send(api.request("/v1/webhooks/w/remove").POST(BodyPublishers.noBody()).build()).ok());
     changes.put("saveStep", () -> api.call("steps", held.get(7), "w", "\"fencing_token\": 1", "\"name\": \"s\"").ok());
     changes.put("skipJob", () -> api.send(api.request("/v1/jobs/" + halting + "/skip").POST(BodyPublishers.noBody()).build()).ok());
+    changes.put("setQueueContract", () -> api.post("/v1/queues/typed/contract", """
+        {"document": {"openapi": "3.1.0", "info": {"title": "t", "version": "1"}, "paths": {"/ping": {"post": {}}}}}""").ok());
+    changes.put("removeQueueContract", () -> api.send(api.request("/v1/queues/typed/contract/remove").POST(BodyPublishers.noBody()).build()).ok());
 
     changes.forEach((operation, change) -> {
       List<String> before = AuditRows.kinds(database);
@@ -86,11 +89,11 @@ final class AuditEventsTest {
       assertThat(AuditRows.kinds(database)).as(operation).hasSize(before.size() + 1);
     });
 
-    assertThat(AuditRows.kinds(database).subList(19, 45)).containsExactly("job_heartbeat", "job_heartbeat", "job_completed",
+    assertThat(AuditRows.kinds(database).subList(19, 47)).containsExactly("job_heartbeat", "job_heartbeat", "job_completed",
         "job_completed", "job_failed", "job_failed", "job_cancelled", "job_released", "job_claimed", "job_retried", "job_enqueued",
         "job_enqueued", "queue_updated", "lease_acquired", "lease_renewed", "integration_accepted", "lease_released",
         "schedule_updated", "job_enqueued", "job_enqueued", "schedule_removed", "jobs_changed", "webhook_updated", "webhook_removed",
-        "job_step_saved", "job_skipped");
+        "job_step_saved", "job_skipped", "contract_updated", "contract_removed");
     Set<String> changing = Contract.load().operations().stream().filter(operation -> !operation.method().equals("get"))
         .map(Contract.Operation::id).collect(Collectors.toSet());
     // Its event needs a change that is still running: a_change_that_is_stopped_changes_no_more_jobs.
@@ -103,7 +106,7 @@ final class AuditEventsTest {
     // Like the other contacts of a worker, a report is not audited.
     changing.remove("reportToolchain");
     // These change nothing.
-    changing.removeAll(Set.of("listDependencyArtifacts", "getDependencyArtifact", "findReusableResults", "findStep"));
+    changing.removeAll(Set.of("listDependencyArtifacts", "getDependencyArtifact", "findReusableResults", "findStep", "checkQueueContract"));
     assertThat(changes.keySet()).as("An operation that comes to the contract must come to the table of this test")
         .containsExactlyInAnyOrderElementsOf(changing);
   }

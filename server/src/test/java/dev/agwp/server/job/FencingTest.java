@@ -54,7 +54,7 @@ final class FencingTest {
       List<Function<Long, Function<Transaction, List<JobRow>>>> calls = List.of(
           token -> tx -> HolderMapper.of(tx).heartbeat(List.of(new Heartbeat(call(jobId, token), 60, null, null, true))),
           token -> tx -> HolderMapper.of(tx).fail(List.of(new Failure(call(jobId, token), "r", null, 0L, 1000, false, null))),
-          token -> tx -> HolderMapper.of(tx).complete(List.of(completion(jobId, token))),
+          token -> tx -> HolderMapper.of(tx).complete(List.of(completion(jobId, token)), true),
           token -> tx -> HolderMapper.of(tx).release(List.of(new Release(call(jobId, token), 0))));
 
       for (Function<Long, Function<Transaction, List<JobRow>>> call : calls) {
@@ -67,7 +67,7 @@ final class FencingTest {
               .size();
       assertThat(beat.apply(2L)).isOne();
       assertThat(beat.apply(null)).isOne();
-      List<JobRow> ended = database.inTransaction(tx -> HolderMapper.of(tx).complete(List.of(completion(jobId, 2L))));
+      List<JobRow> ended = database.inTransaction(tx -> HolderMapper.of(tx).complete(List.of(completion(jobId, 2L)), true));
       assertThat(ended).singleElement().satisfies(job -> assertThat(job.state()).isEqualTo("succeeded"));
     }
   }

@@ -55,7 +55,7 @@ public final class HotStatements {
     statements.put("awaitHeld", Map.of("jobId", "j1", "holder", "local|w"));
     statements.put("heartbeat",
         Map.of("rows", calls.stream().map(call -> new Heartbeat(call, 60, 1, "step", false)).toList(), "withPayload", false));
-    statements.put("complete", Map.of("withDefinition", true,
+    statements.put("complete", Map.of("withDefinition", true, "resultsValid", false,
         "rows", calls.stream().map(call -> new Completion(call, "passed", null, null, null, null, null, true)).toList()));
     statements.put("fail", Map.of("rows", calls.stream().map(call -> new Failure(call, "r", null, 0L, 1000, false, null)).toList()));
     statements.put("release", Map.of("rows", calls.stream().map(call -> new Release(call, 0)).toList()));

@@ -281,7 +281,8 @@ final class OperationsTest {
 
       assertThat(Contract.load().operations()).allSatisfy(operation -> {
         JsonNode shown = paths.get(operation.path()).get(operation.method());
-        assertThat(shown.get("description").asText()).startsWith("**Required scope:** `" + operation.node().at("/x-scopes/0").asText() + "`")
+        JsonNode scope = operation.node().at("/x-scopes/0");
+        assertThat(shown.get("description").asText()).startsWith("**Required scope:** " + (scope.isTextual() ? "`" + scope.asText() + "`" : "any"))
             .endsWith(operation.node().get("description").asText());
         // The page derives these statuses from the server's ErrorCode, so a wrong status in the contract adds one.
         assertThat(shown.get("responses").fieldNames()).toIterable().containsExactlyElementsOf(operation.node().get("responses")::fieldNames);

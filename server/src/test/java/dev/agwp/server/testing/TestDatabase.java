@@ -363,7 +363,8 @@ public final class TestDatabase implements AutoCloseable {
         "lease_ticket_path order by ticket, path", "integration order by repo, sequence",
         "integration_path order by repo, path, sequence", "reusable_result order by seq", "gate order by gate_id",
         "enqueue_request order by principal, request_id", "job_deadline order by job_id", "job_sequence order by queue, sequence_key",
-        "sequence_member order by seq", "job_label order by seq, label", "job_definition order by seq")) {
+        "sequence_member order by seq", "job_label order by seq, label", "job_definition order by seq",
+        "queue_contract order by queue, revision")) {
       all.addAll(rows("select * from " + table));
     }
     all.addAll(rows("select seq, attempt, start_offset, octet_length(data) from job_log_chunk order by seq, attempt, start_offset"));

@@ -2,6 +2,7 @@ package dev.agwp.compat.replay.conversations;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.compat.replay.Template;
 import dev.agwp.compat.replay.conversations.Schemas.Given;
 import dev.agwp.spec.Contract.Operation;
@@ -40,7 +41,12 @@ final class Stage {
     }
     boolean ofJobs = isOfJobs(request, schemas);
     boolean ofJob = path.contains("{job_id}");
-    if (ofJobs || ofJob || path.contains("{queue}") || request.path("properties").has("queues") || isListOf(operation, "/v1/jobs")
+    if (path.contains("/contract")) {
+      // The other operations need a queue without a contract.
+      if (request.isMissingNode()) {
+        script.setUp("setQueueContract", "/v1/queues/" + script.name() + "/contract", NODES.objectNode().set("document", document()), null);
+      }
+    } else if (ofJobs || ofJob || path.contains("{queue}") || request.path("properties").has("queues") || isListOf(operation, "/v1/jobs")
         || isListOf(operation, "/v1/queues") || path.startsWith("/v1/job-")) {
       prepareJobs(operation, ofJobs || ofJob && request.path("properties").has("worker"), uses);
     }
@@ -129,6 +135,7 @@ final class Stage {
     values.put("gate_id", NODES.textNode(script.gateId()));
     values.put("body", NODES.textNode(Template.BASE64 + "evidence"));
     values.put("data", NODES.textNode("b3V0cHV0"));
+    values.put("document", document());
     return new Given(values, Map.of(
         // Else a failed job would be claimable again at a moment that chance decides.
         "terminal", Map.of("retry_delay_seconds", NODES.numberNode(Script.LEASE_SECONDS)),
@@ -136,6 +143,13 @@ final class Stage {
         "executable", Map.of("offset", NODES.numberNode(0)),
         // Whichever of the two is varied, no job of another conversation is changed.
         "change", Map.of("queue", NODES.textNode(script.name()), "dry_run", NODES.booleanNode(true))));
+  }
+
+  private static JsonNode document() {
+    ObjectNode document = NODES.objectNode().put("openapi", "3.1.0");
+    document.putObject("info").put("title", "Orders").put("version", "1");
+    document.putObject("paths").putObject("/charge").putObject("post");
+    return document;
   }
 
   /** The path of one of the calls. */

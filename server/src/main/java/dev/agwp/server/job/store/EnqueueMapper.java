@@ -27,9 +27,10 @@ public interface EnqueueMapper {
   }
 
   /** The values that the database has chosen for a job. */
-  record Inserted(long seq, String jobId, long runAt, long createdAt, long maxAttempts, @Nullable Integer timeoutSeconds) {
+  record Inserted(long seq, String jobId, long runAt, long createdAt, long maxAttempts, @Nullable Integer timeoutSeconds,
+      @Nullable Integer contractRevision) {
     public Inserted(Columns row) throws SQLException {
-      this(row.count(), row.text(), row.count(), row.count(), row.count(), row.int32());
+      this(row.count(), row.text(), row.count(), row.count(), row.count(), row.int32(), row.int32());
     }
   }
 

@@ -23,12 +23,14 @@ public interface HolderMapper {
 
   List<JobRow> heartbeat(@Param("rows") List<Heartbeat> heartbeats, @Param("withPayload") boolean withPayload);
 
-  default List<JobRow> complete(List<Completion> completions) {
-    return complete(completions, completions.stream().anyMatch(Completion::returnsJob));
+  /** Skips the passed completions in queues with a contract, unless their results have been validated. */
+  default List<JobRow> complete(List<Completion> completions, boolean resultsValid) {
+    return complete(completions, completions.stream().anyMatch(Completion::returnsJob), resultsValid);
   }
 
   /** The returned rows have their payloads, options and labels only if {@code withDefinition} is true. */
-  List<JobRow> complete(@Param("rows") List<Completion> completions, @Param("withDefinition") boolean withDefinition);
+  List<JobRow> complete(@Param("rows") List<Completion> completions, @Param("withDefinition") boolean withDefinition,
+      @Param("resultsValid") boolean resultsValid);
 
   List<JobRow> fail(@Param("rows") List<Failure> failures);
 

@@ -20,7 +20,8 @@ public record NewJob(
     String traceparent,
     String labels,
     JobOptions options,
-    Caller caller) implements JobCall {
+    Caller caller,
+    PayloadCheck precheck) implements JobCall {
   public static final int DEFAULT_MAX_ATTEMPTS = 5;
   /** With the default backoff, the delays between these attempts add up to between 64 and 128 minutes. */
   public static final int DEFAULT_MAX_ATTEMPTS_IN_ORDER = 14;
@@ -38,7 +39,7 @@ public record NewJob(
     return new NewJob(newId(), original.queue(), original.payload(), original.priority(), null, original.maxAttempts(), DEFAULT_MAX_ATTEMPTS,
         original.uniqueKey(), original.subjectDigest(), original.concurrencyKey(),
         caller.traceparent() == null ? original.traceparent() : caller.traceparent(),
-        original.labels(), JobOptions.read(original.options()).asRerunOf(original), caller);
+        original.labels(), JobOptions.read(original.options()).asRerunOf(original), caller, null);
   }
 
   /** Null for none. */
@@ -70,14 +71,19 @@ public record NewJob(
     return options == null ? null : options.rerunOf();
   }
 
-  /** Whether storing the job needs no lock and cannot be rejected, so that it can share a transaction with other calls. */
+  public boolean isDeadLetter() {
+    return options != null && options.deadLetterOf() != null;
+  }
+
+  /** Whether storing the job needs no lock and is unlikely to be rejected, so that it can share a transaction with other calls. */
   public boolean needsOnlyAnInsert() {
-    return after().isEmpty() && sequence() == null && submission().requestId() == null && submission().startBy() == null;
+    return after().isEmpty() && sequence() == null && submission().requestId() == null && submission().startBy() == null
+        && (precheck == null || precheck.errors().isEmpty());
   }
 
   public NewJob comingAfter(List<String> jobIds) {
     return jobIds.isEmpty() ? this : new NewJob(jobId, queue, payload, priority, runAt, maxAttempts, defaultMaxAttempts, uniqueKey, subjectDigest,
-        concurrencyKey, traceparent, labels, options.comingAfter(jobIds), caller);
+        concurrencyKey, traceparent, labels, options.comingAfter(jobIds), caller, precheck);
   }
 
   /** False for the job that had its unique key. */

@@ -231,8 +231,8 @@ public final class BatchWriter {
   }
 
   /** Stores attestations only for the rows that the UPDATE changed, so a stale holder leaves none (ADR-0012). */
-  private static List<JobRow> complete(Transaction tx, List<Completion> completions) {
-    List<JobRow> finished = HolderMapper.of(tx).complete(completions);
+  private List<JobRow> complete(Transaction tx, List<Completion> completions) {
+    List<JobRow> finished = finish(tx, completions);
     Map<String, JobRow> byId = JobRow.byId(finished);
     List<AttestationMapper.OfClaim> attestations = new ArrayList<>();
     for (Completion completion : completions) {
@@ -247,6 +247,17 @@ public final class BatchWriter {
       EvidenceFaults.count(tx, completions, byId);
     }
     return finished;
+  }
+
+  /** A completion names neither its queue nor its type. Only those that the first UPDATE skips are looked up, so other queues pay nothing. */
+  private List<JobRow> finish(Transaction tx, List<Completion> completions) {
+    List<JobRow> finished = HolderMapper.of(tx).complete(completions, false);
+    if (finished.size() == completions.size()) {
+      return finished;
+    }
+    Map<String, JobRow> byId = JobRow.byId(finished);
+    List<Completion> valid = writes.results().valid(tx, completions.stream().filter(each -> !byId.containsKey(each.jobId())).toList());
+    return valid.isEmpty() ? finished : concat(finished, HolderMapper.of(tx).complete(valid, true));
   }
 
   /** The UPDATE has set the job's key only if a valid key signed a statement about this claim. */

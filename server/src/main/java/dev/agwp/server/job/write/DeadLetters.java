@@ -49,6 +49,6 @@ final class DeadLetters {
   /** Without its keys, which would meet those of other queues there. */
   private static NewJob letter(JobRow dead, String queue) {
     return new NewJob(NewJob.newId(), queue, dead.payload(), dead.priority(), null, null, NewJob.DEFAULT_MAX_ATTEMPTS, null, dead.subjectDigest(),
-        null, dead.traceparent(), dead.labels(), JobOptions.ofDeadLetter(dead.jobId(), dead.subject(), dead.type()), NOBODY);
+        null, dead.traceparent(), dead.labels(), JobOptions.ofDeadLetter(dead.jobId(), dead.subject(), dead.type()), NOBODY, null);
   }
 }

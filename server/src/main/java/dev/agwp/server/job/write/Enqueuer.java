@@ -8,6 +8,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 
 import dev.agwp.server.audit.AuditLog;
+import dev.agwp.server.contract.PayloadValidator;
 import dev.agwp.server.job.graph.JobGraph;
 import dev.agwp.server.job.sequence.SequenceAppender;
 import dev.agwp.server.job.store.DeadlineMapper;
@@ -68,6 +69,7 @@ final class Enqueuer {
     SequenceAppender sequences = new SequenceAppender(tx, fresh);
     Set<String> linked = graph == null ? Set.of() : graph.lockDependencies(tx, existingIds(graph.namedDependencies()));
     insert(fresh);
+    checkContracts(fresh);
 
     List<NewJob> stored = fresh.stream().filter(job -> inserted.containsKey(job.jobId()))
         .sorted(comparingLong(job -> requireNonNull(inserted.get(job.jobId())).seq()))
@@ -108,6 +110,16 @@ final class Enqueuer {
       left = rejected.stream().filter(job -> !holderIds.containsKey(job.jobId())).toList();
     }
     call.requestIds().deduplicated(tx, holderIds);
+  }
+
+  /** A job whose unique key is in use is validated too, although it is not stored. A resent job was validated when it was stored. */
+  private void checkContracts(List<NewJob> jobs) {
+    Map<String, Integer> ofDuplicates =
+        PayloadValidator.revisions(tx, jobs.stream().filter(job -> holderIds.containsKey(job.jobId())).map(NewJob::queue).toList());
+    writes.payloads().checkNew(tx, jobs, job -> {
+      Inserted row = inserted.get(job.jobId());
+      return row == null ? ofDuplicates.get(job.queue()) : row.contractRevision();
+    }, this::prefix);
   }
 
   private Map<String, String> findHolders(List<NewJob> jobs) {

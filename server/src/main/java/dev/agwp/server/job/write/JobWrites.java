@@ -5,6 +5,9 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.caller.Caller;
+import dev.agwp.server.contract.Contracts;
+import dev.agwp.server.contract.PayloadValidator;
+import dev.agwp.server.contract.ResultValidator;
 import dev.agwp.server.job.graph.Dependencies;
 import dev.agwp.server.job.sequence.Sequences;
 import dev.agwp.server.job.store.AttemptErrorMapper;
@@ -48,6 +51,9 @@ public final class JobWrites {
   private final Consumer<String> onFinished;
   private final Wakeups wakeups;
   private final DueSettler due;
+  private final Contracts contracts = new Contracts();
+  private final PayloadValidator payloads = new PayloadValidator(contracts);
+  private final ResultValidator results = new ResultValidator(contracts);
 
   /** Creates the rules of one server. {@code onFinished} receives the ID of each finished job after the commit. */
   public JobWrites(JobListener listener, LimitedQueues limited, Bookmarks bookmarks, QueueSignals signals, JobMeters meters,
@@ -66,6 +72,14 @@ public final class JobWrites {
 
   public DueSettler due() {
     return due;
+  }
+
+  public PayloadValidator payloads() {
+    return payloads;
+  }
+
+  public ResultValidator results() {
+    return results;
   }
 
   /** Stores jobs. The result is keyed by {@link NewJob#jobId}, and has the existing job for a duplicate if the call asks for it. */
@@ -173,9 +187,10 @@ public final class JobWrites {
   /**
    * Checks that finished jobs may be queued again, before {@link #requeued}.
    *
-   * @throws ApiException {@code failed_precondition} if a job would run out of order, or its integration has a conflict
+   * @throws ApiException {@code failed_precondition} if a job would run out of order, does not fit its contract, or its integration has a conflict
    */
   public void checkRetry(Transaction tx, List<JobHeader> jobs) {
+    payloads.checkRetry(tx, jobs);
     List<JobHeader> inSequence = only(jobs, JobHeader::inSequence);
     if (!inSequence.isEmpty()) {
       Sequences.checkRetry(tx, inSequence);

@@ -123,7 +123,7 @@ final class Integrate {
     IntegrationMapper.of(tx).storePaths(repo.repo(), sequence, paths);
     if (job != null) {
       database.checkRoom(deadline);
-      enqueue.store(tx, job);
+      enqueue.store(tx, job, "validation.");
     }
     return IntegrationMapper.of(tx).find(id);
   }

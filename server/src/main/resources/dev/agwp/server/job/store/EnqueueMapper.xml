@@ -11,7 +11,7 @@
         from <include refid="dialect.rows"/>, clock
     )
     insert into job (job_id, queue, state, claimable, recheck_at, priority, run_at, max_attempts, timeout_seconds, created_at, updated_at,
-                     unique_key, subject_digest, concurrency_key, traceparent, linked, in_sequence, blocked_by)
+                     unique_key, subject_digest, concurrency_key, traceparent, linked, in_sequence, blocked_by, contract_revision)
     select value->>'job_id', value->>'queue', 'queued', start_at &lt;= now_ms and not waits,
            case when start_at &gt; now_ms and not waits then start_at end,
            cast(value->>'priority' as integer), start_at,
@@ -19,11 +19,12 @@
                     cast(value->>'default_max_attempts' as bigint)),
            coalesce(cast(value->>'timeout_seconds' as bigint), (select timeout_seconds from queue where name = value->>'queue')),
            now_ms, now_ms, value->>'unique_key', value->>'subject_digest', value->>'concurrency_key', value->>'traceparent',
-           nullif(waits, false), cast(value->>'in_sequence' as boolean), case when waits then 'after' end
+           nullif(waits, false), cast(value->>'in_sequence' as boolean), case when waits then 'after' end,
+           (select contract_revision from queue where name = value->>'queue')
       from start
      where true
         on conflict (queue, unique_key) where unique_key is not null and state in ('queued', 'claimed') do nothing
-    returning seq, job_id, run_at, created_at, max_attempts, timeout_seconds
+    returning seq, job_id, run_at, created_at, max_attempts, timeout_seconds, contract_revision
   </select>
 
   <sql id="new_options" databaseId="postgresql">cast(value->>'options' as jsonb)</sql>

@@ -75,7 +75,8 @@
 
   <!--
     Ends claims with an outcome. No row: the caller does not hold the job, the statement contradicts the completion, or the queue requires a
-    kind of attestation that the call lacks (ADR-0019); nothing is changed then. A key that was revoked meanwhile has signed nothing.
+    kind of attestation that the call lacks (ADR-0019); nothing is changed then. A key that was revoked meanwhile has signed nothing. In a
+    queue with a contract, a passed completion also needs a validated result.
   -->
   <sql id="states_this_claim">
     (subject_digest is null or stated_subjects like '%' || subject_digest || '%') and attempts = coalesce(stated_attempts, attempts)
@@ -123,7 +124,8 @@
                          from queue
                         where name = job.queue
                           and (attestation in ('required', 'signed') and not is_faultless
-                               or attestation = 'signed' and new_attestation_key_id is null))
+                               or attestation = 'signed' and new_attestation_key_id is null
+                               or queue.contract_revision is not null and new_outcome = 'passed' and not #{resultsValid}))
     returning <include refid="dev.agwp.server.job.store.JobMapper.state_columns"/>,
               case when #{withDefinition} then (select labels <include refid="dev.agwp.server.job.store.JobMapper.of_job"/>) end as labels,
               case when #{withDefinition} then <include refid="dev.agwp.server.job.store.JobMapper.options"/> end as options,

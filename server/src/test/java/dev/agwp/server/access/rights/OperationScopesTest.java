@@ -33,12 +33,11 @@ final class OperationScopesTest {
       String job = callers.get(Scope.ENQUEUE).aQueuedJob();
       List<String> before = database.everything();
       for (Contract.Operation operation : CONTRACT.operations()) {
-        Scope right = Scope.of(operation.node().path("x-scopes").path(0).asText()).orElseThrow();
         Api.Answer stranger = call(api, operation, job);
         stranger.refused(401, "unauthenticated");
         assertThat(stranger.header("WWW-Authenticate")).isEqualTo("Bearer");
         callers.forEach((scope, caller) -> {
-          if (scope != right) {
+          if (!allowing(operation).contains(scope)) {
             call(caller, operation, job).refused(403, "permission_denied");
           }
         });
@@ -46,8 +45,9 @@ final class OperationScopesTest {
       assertThat(database.everything()).isEqualTo(before);
 
       for (Contract.Operation operation : CONTRACT.operations()) {
-        Scope right = Scope.of(operation.node().path("x-scopes").path(0).asText()).orElseThrow();
-        assertThat(call(callers.get(right), operation, job).status()).as(operation.id()).isNotIn(400, 401, 403, 405, 415, 500);
+        for (Scope right : allowing(operation)) {
+          assertThat(call(callers.get(right), operation, job).status()).as(operation.id()).isNotIn(400, 401, 403, 405, 415, 500);
+        }
       }
     }
   }
@@ -60,6 +60,11 @@ final class OperationScopesTest {
         call(nobody, operation, "none").refused(403, "permission_denied");
       }
     }
+  }
+
+  private static List<Scope> allowing(Contract.Operation operation) {
+    JsonNode scopes = operation.node().get("x-scopes");
+    return scopes.isEmpty() ? List.of(Scope.values()) : List.of(Scope.of(scopes.get(0).asText()).orElseThrow());
   }
 
   private static Api.Answer call(Api api, Contract.Operation operation, String jobId) {
