@@ -54,7 +54,7 @@ final class ContractRoutesTest {
         .map(ContractRoutesTest::route)
         .collect(Collectors.toSet());
 
-    assertThat(served).isEqualTo(promised).hasSize(63);
+    assertThat(served).isEqualTo(promised).hasSize(67);
   }
 
   @Test

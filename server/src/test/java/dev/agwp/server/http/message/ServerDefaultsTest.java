@@ -46,6 +46,7 @@ final class ServerDefaultsTest {
       does.putAll(ofLeases(api));
       does.putAll(ofSchedules(api));
       does.putAll(ofPages(api));
+      does.putAll(ofContracts(api));
 
       Map<String, String> stated = ofTheContract();
       assertThat(does.keySet()).isEqualTo(stated.keySet());
@@ -95,6 +96,16 @@ final class ServerDefaultsTest {
         Map.entry("FailJobRequest.reason", failed.at("/last_error/reason").asText()),
         Map.entry("FailJobRequest.terminal", String.valueOf(failed.get("state").asText().equals("dead"))),
         Map.entry("FailJobRequest.retry_delay_seconds", later ? "exponential backoff with jitter" : "none"));
+  }
+
+  private static Map<String, String> ofContracts(Api api) {
+    String request = "{\"document\": {\"openapi\": \"3.1.0\", \"info\": {\"title\": \"t\", \"version\": \"1\"}, "
+        + "\"paths\": {\"/a\": {\"post\": {}}}}}";
+    api.post("/v1/jobs", "{\"queue\": \"untyped\"}").ok();
+    return Map.of(
+        "SetQueueContractRequest.force", String.valueOf(api.post("/v1/queues/untyped/contract", request).status() == 200),
+        "SetQueueContractRequest.expected_revision",
+        String.valueOf(api.post("/v1/queues/typed/contract", request).ok().get("revision").asInt() - 1));
   }
 
   private static Map<String, String> ofLogs(Api api) {
