@@ -205,6 +205,7 @@ create table job (
   linked boolean,
   blocked_by text,
   expired_attempt bigint,
+  contract_revision integer,
   primary key (seq)
 );
 create index job_by_state on job (queue, state, seq);
@@ -483,6 +484,7 @@ create table queue (
   fair boolean not null default false,
   key_rate_limit bigint,
   key_rate_period_seconds bigint not null default 1,
+  contract_revision integer,
   primary key (name)
 );
 
@@ -491,6 +493,15 @@ create table queue_claims (
   claimed_at bigint not null,
   jobs bigint not null,
   primary key (queue, claimed_at)
+);
+
+create table queue_contract (
+  queue text not null,
+  revision integer not null,
+  principal text not null,
+  created_at bigint not null,
+  document text not null,
+  primary key (queue, revision)
 );
 
 create table queue_history (

@@ -200,6 +200,7 @@ create table job (
   error_message text,
   summary text,
   result text,
+  contract_revision integer,
   primary key (seq)
 ) strict;
 create index job_by_state on job (queue, state, seq);
@@ -476,6 +477,7 @@ create table queue (
   fair integer not null default false,
   key_rate_limit integer,
   key_rate_period_seconds integer not null default 1,
+  contract_revision integer,
   primary key (name)
 ) strict;
 
@@ -485,6 +487,15 @@ create table queue_claims (
   jobs integer not null,
   primary key (queue, claimed_at)
 ) strict, without rowid;
+
+create table queue_contract (
+  queue text not null,
+  revision integer not null,
+  principal text not null,
+  created_at integer not null,
+  document text not null,
+  primary key (queue, revision)
+) strict;
 
 create table queue_history (
   queue text not null,
