@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agwp.server.access.PermissionsResource;
 import dev.agwp.server.audit.AuditResource;
+import dev.agwp.server.contract.ContractResource;
 import dev.agwp.server.event.EventResource;
 import dev.agwp.server.gate.resource.GateResource;
 import dev.agwp.server.job.JobResource;
@@ -48,7 +49,8 @@ final class ContractRoutesTest {
     Set<String> served = Stream.of(
         JobResource.class, QueueResource.class, AuditResource.class, LeaseResource.class, IntegrationResource.class, WorkerResource.class,
         LogResource.class, ArtifactResource.class, StepResource.class, ReusableResultResource.class, GateResource.class,
-        ScheduleResource.class, JobChangeResource.class, EventResource.class, WebhookResource.class, PermissionsResource.class)
+        ScheduleResource.class, JobChangeResource.class, EventResource.class, WebhookResource.class, PermissionsResource.class,
+        ContractResource.class)
         .flatMap(resource -> Arrays.stream(resource.getInterfaces()))
         .flatMap(contract -> Arrays.stream(contract.getMethods()))
         .map(ContractRoutesTest::route)
