@@ -1,5 +1,7 @@
 package dev.agwp.spec.text;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
@@ -28,6 +30,7 @@ public final class YamlDocument extends TreeReader {
   private static final int MAX_CHARACTERS = 3 << 20;
   private static final int MAX_VALUES = 1_000_000;
   private static final int MAX_DEPTH = 100;
+  private static final Pattern ESCAPE = Pattern.compile("\\\\.");
   private static final Resolver CORE_SCHEMA = new CoreSchema();
 
   private final String text;
@@ -71,7 +74,7 @@ public final class YamlDocument extends TreeReader {
   public static YamlDocument read(byte[] content, String file) {
     String text = "";
     try {
-      text = TextFiles.decodeYaml(content);
+      text = jsonAsYaml(TextFiles.decodeYaml(content));
       return new YamlDocument(text, file);
     } catch (CharacterCodingException malformed) {
       throw new InvalidInputException(file + ": " + TextFiles.NOT_UTF_8);
@@ -79,6 +82,20 @@ public final class YamlDocument extends TreeReader {
       Problem problem = Problem.of(invalid, text);
       String kind = invalid.getCause() == null ? "" : "invalid YAML: ";
       throw new InvalidInputException(file + (problem.line() <= 0 ? "" : ":" + problem.line()) + ": " + kind + problem.cause());
+    }
+  }
+
+  /** SnakeYAML rejects two forms of valid JSON: a tab between tokens, and an escaped slash. Other text is returned unchanged. */
+  private static String jsonAsYaml(String text) {
+    if (!text.stripLeading().startsWith("{")) {
+      return text;
+    }
+    try (JsonParser json = new JsonFactory().createParser(text)) {
+      json.nextToken();
+      json.skipChildren();
+      return ESCAPE.matcher(text.replace('\t', ' ')).replaceAll(escape -> escape.group().endsWith("/") ? "/" : "$0");
+    } catch (IOException notJson) {
+      return text;
     }
   }
 
