@@ -22,6 +22,8 @@ final class Assertions {
 
   private static final Check NONE = (value, location, validation) -> {};
   private static final int FORMAT_STEPS = 200;
+  /** Some parsers of formats throw an exception for a malformed value. */
+  private static final int EXCEPTION_STEPS = 1000;
   private static final int STEPS_PER_CHAR = 4;
 
   private Assertions() {}
@@ -111,7 +113,9 @@ final class Assertions {
     Formats.Format format = Formats.find(name);
     return format == null ? NONE : check(FORMAT, (value, budget) -> {
       budget.spend(FORMAT_STEPS + STEPS_PER_CHAR * JsonValues.length(value));
-      return format.allows().test(value);
+      boolean isAllowed = format.allows().test(value);
+      budget.spend(isAllowed ? 0 : EXCEPTION_STEPS);
+      return isAllowed;
     }, () -> "must be " + format.description());
   }
 

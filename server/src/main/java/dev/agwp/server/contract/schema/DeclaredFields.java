@@ -81,7 +81,6 @@ record DeclaredFields(Openness openness, Map<String, DeclaredFields> named, List
     if (declared == null && openness == Openness.CLOSED) {
       List<String> absent = named.keySet().stream().filter(candidate -> !object.has(candidate)).toList();
       validation.report("", location.append(name), () -> Violations.UNKNOWN_FIELD + Wording.didYouMean(name, absent));
-      validation.budget().spend(Math.min(name.length(), Wording.MAX_COMPARED_CHARS) * absent.stream().mapToLong(String::length).sum());
     } else if (value.isContainerNode()) {
       DeclaredFields below = declared == null ? unnamed(name, validation.budget()) : declared;
       below.check(value, location.append(name), validation);

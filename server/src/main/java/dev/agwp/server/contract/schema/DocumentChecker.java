@@ -10,7 +10,6 @@ import java.util.Deque;
 import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -24,7 +23,7 @@ final class DocumentChecker {
   private static final Set<String> DATA_FIELDS = Set.of("example", "value", "dataValue");
 
   private final Patterns patterns = new Patterns();
-  private final Map<JsonNode, Set<ReferencePosition>> seenParts = new IdentityHashMap<>();
+  private final IdentityHashMap<JsonNode, Set<ReferencePosition>> seenParts = new IdentityHashMap<>();
   private final Set<JsonNode> seenSchemas = Collections.newSetFromMap(new IdentityHashMap<>());
   /** The targets of references wait here, because a long chain of them would overflow the stack. */
   private final Deque<Runnable> pending = new ArrayDeque<>();

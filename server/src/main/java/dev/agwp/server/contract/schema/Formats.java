@@ -7,6 +7,7 @@ import jakarta.annotation.Nullable;
 import java.math.BigDecimal;
 import java.time.Month;
 import java.time.Year;
+import java.util.Base64;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -30,7 +31,6 @@ final class Formats {
       matching("-?P(?!$)(?:-?\\d{1,19}D)?(?:T(?!$)(?:-?\\d{1,19}H)?(?:-?\\d{1,19}M)?(?:-?\\d{1,19}(?:\\.\\d{1,9})?S)?)?");
   /** Java and Python write some decimals with an exponent. */
   private static final Predicate<String> DECIMAL = matching("-?\\d++(?:\\.\\d++)?(?:[eE][+-]?\\d{1,4})?");
-  private static final Predicate<String> BASE64 = matching("[A-Za-z0-9+/]*+={0,2}").and(text -> text.length() % 4 == 0);
   private static final Predicate<String> UUID = matching("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
   private static final Predicate<String> IPV4 = matching(OCTET + "(?:\\." + OCTET + "){3}");
   private static final Predicate<String> HOSTNAME = matching(HOST);
@@ -50,7 +50,7 @@ final class Formats {
       case "time" -> string("a time of day with an offset, such as 09:00:00Z", TIME);
       case "duration" -> string("an ISO 8601 duration in days or smaller units, such as PT1M30S", DURATION);
       case "decimal" -> string("a decimal number, such as 9.90", DECIMAL);
-      case "byte" -> string("standard base64 with padding", BASE64);
+      case "byte" -> string("standard base64 with padding", Formats::isBase64);
       case "uuid" -> string("a UUID", UUID);
       case "email" -> string("an email address", EMAIL);
       case "hostname" -> string("a host name", HOSTNAME);
@@ -76,9 +76,19 @@ final class Formats {
     return Pattern.compile(regex).asMatchPredicate();
   }
 
+  private static boolean isBase64(String text) {
+    try {
+      Base64.getDecoder().decode(text);
+      // The decoder accepts missing padding.
+      return text.length() % 4 == 0;
+    } catch (IllegalArgumentException malformed) {
+      return false;
+    }
+  }
+
   /** The text starts with YYYY-MM-DD. */
   private static boolean dayExists(String text) {
-    boolean isLeap = Year.isLeap(Integer.parseInt(text.substring(0, 4)));
-    return Integer.parseInt(text.substring(8, 10)) <= Month.of(Integer.parseInt(text.substring(5, 7))).length(isLeap);
+    boolean isLeap = Year.isLeap(Integer.parseInt(text, 0, 4, 10));
+    return Integer.parseInt(text, 8, 10, 10) <= Month.of(Integer.parseInt(text, 5, 7, 10)).length(isLeap);
   }
 }

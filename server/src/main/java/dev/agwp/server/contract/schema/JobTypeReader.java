@@ -44,7 +44,7 @@ final class JobTypeReader {
   Map<String, JobType> read(Place document) {
     Place paths = document.member("paths");
     Map<String, JobType> types = new LinkedHashMap<>();
-    Map<JsonNode, JobType> byPathItem = new IdentityHashMap<>();
+    IdentityHashMap<JsonNode, JobType> byPathItem = new IdentityHashMap<>();
     for (Place path : paths.children()) {
       if (!path.isExtension()) {
         path.require(PATH.matcher(path.name()).matches(),

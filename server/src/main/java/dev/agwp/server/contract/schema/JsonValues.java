@@ -28,12 +28,16 @@ final class JsonValues {
     return digits.signum() == 0 || (-shift < number.precision() && digits.mod(divisor.multiply(BigInteger.TEN.pow((int) -shift))).signum() == 0);
   }
 
-  /** Returns a measure of the work on a scalar: the characters of a string, or the bits of a number that is not a plain integer. */
+  /** Returns a measure of the work on a scalar: linear for a string, and quadratic for a number that is not a plain integer. */
   static long length(JsonNode value) {
     if (value.isTextual()) {
       return value.textValue().length();
     }
-    return value.isBigDecimal() || value.isBigInteger() ? Long.SIZE + value.decimalValue().unscaledValue().bitLength() : 0;
+    if (!value.isBigDecimal() && !value.isBigInteger()) {
+      return 0;
+    }
+    long words = 1L + value.decimalValue().unscaledValue().bitLength() / Integer.SIZE;
+    return words * (Long.SIZE + words);
   }
 
   /** Returns a string that is the same for equal values, whatever the order of their keys and the spelling of their numbers. */

@@ -21,7 +21,7 @@ final class Validation extends ExecutionContext {
   static final String UNREADABLE = "must be well-formed JSON within the limits on depth and numbers";
 
   private static final int MAX_ERRORS = 10;
-  /** A step takes a few nanoseconds. An ordinary schema needs about 10 for each character of the value. */
+  /** A step is roughly the work on one character. Ordinary schemas need a small part of this budget. */
   private static final long BASE_STEPS = 5_000_000;
   private static final long STEPS_PER_CHAR = 200;
   private static final int ERROR_STEPS = 50;
@@ -105,8 +105,6 @@ final class Validation extends ExecutionContext {
       return found;
     } catch (Budget.ExhaustedException stopped) {
       return found.isEmpty() ? List.of(Violations.of("", Wording.ROOT, () -> "is too complex to validate against this schema")) : found;
-    } finally {
-      CURRENT_BUDGET.remove();
     }
   }
 }

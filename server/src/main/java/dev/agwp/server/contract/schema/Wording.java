@@ -10,9 +10,9 @@ import java.util.List;
 /** Puts users' names into errors, with a bounded length and without control characters. */
 final class Wording {
   static final NodePath ROOT = new NodePath(PathType.JSON_POINTER);
-  /** Bounds the cost of finding the nearest name. */
-  static final int MAX_COMPARED_CHARS = 64;
 
+  /** Finding the nearest name compares each character of the name with each character of the candidates. */
+  private static final int MAX_COMPARISONS = 500_000;
   private static final int MAX_SHOWN_CHARS = 100;
   private static final int MAX_LISTED = 10;
 
@@ -41,9 +41,9 @@ final class Wording {
     return items.size() > MAX_LISTED ? listed + " or " + (items.size() - MAX_LISTED) + " more" : listed;
   }
 
-  /** Returns a suggestion to append to a message, or an empty string if there is no candidate. */
+  /** Returns a suggestion to append to a message, or an empty string if there is no candidate or the search would take long. */
   static String didYouMean(String name, Collection<String> candidates) {
-    String compared = name.substring(0, Math.min(name.length(), MAX_COMPARED_CHARS));
-    return candidates.isEmpty() ? "" : "; did you mean " + shown(Suggestions.nearest(compared, candidates)) + "?";
+    long comparisons = name.length() * candidates.stream().mapToLong(candidate -> candidate.length() + 1L).sum();
+    return candidates.isEmpty() || comparisons > MAX_COMPARISONS ? "" : "; did you mean " + shown(Suggestions.nearest(name, candidates)) + "?";
   }
 }
