@@ -45,6 +45,8 @@ final class ContractCommandsTest {
   private static final String RENAMED = FIRST.replace("amount", "total");
   private static final String WITH_NOTE = FIRST + "        note: {type: string}\n";
   private static final String CHARGE = "{\"type\": \"charge\", \"payload\": {\"amount\": 5}}";
+  private static final String INCOMPLETE_CHECK = """
+      {"complete": false, "checked_jobs": 7000, "invalid_jobs": 0, "checked_schedules": 0, "invalid_schedules": 0}""";
 
   private final TestDatabase database = TestDatabase.sqlite();
   private final Api api = database.serve();
@@ -126,7 +128,8 @@ final class ContractCommandsTest {
     expect(0, set(RENAMED, "--workers-deployed", "--accept-breaks", "--force", "--dry-run"));
     assertThat(revision()).isOne();
 
-    assertThat(expect(0, set(RENAMED, "--workers-deployed", "--accept-breaks", "--force")).out()).contains("were not checked", "Stored revision 2");
+    assertThat(expect(0, set(RENAMED, "--workers-deployed", "--accept-breaks", "--force")).out())
+        .contains("\n  schedule nightly (", "schedules that do not fit stop running", "Stored revision 2");
   }
 
   @Test
@@ -140,6 +143,10 @@ final class ContractCommandsTest {
     assertThat(report.at("/changes/0/breaks")).hasToString("[\"producers\",\"workers\"]");
     assertThat(report.at("/check/violations/0/job_id").asText()).isEqualTo(job);
     assertThat(report.get("missing_options")).hasToString("[\"--workers-deployed\",\"--force\"]");
+
+    report = Json.MAPPER.readTree(expect(1, set(RENAMED, "--json", "--accept-breaks", "--workers-deployed")).out());
+
+    assertThat(report.at("/check/violations/0/job_id").asText()).isEqualTo(job);
   }
 
   @Test
@@ -155,6 +162,7 @@ final class ContractCommandsTest {
     expect(0, set(FIRST, operate));
     assertThat(expect(1, set(RENAMED, "--dry-run", read)).out()).contains(job);
     assertThat(expect(1, set(RENAMED, operate)).out()).contains("the token lacks the read scope");
+    assertThat(expect(0, set(RENAMED, operate, "--workers-deployed", "--accept-breaks", "--force")).out()).contains("were not checked", "Stored");
   }
 
   @Test
@@ -189,8 +197,7 @@ final class ContractCommandsTest {
   void incomplete_check_blocks_and_a_missing_response_is_no_verdict() throws IOException {
     try (Gateway gateway = new Gateway(api)) {
       server = gateway.uri().toString();
-      gateway.answers(call -> call.startsWith("POST "), 200, """
-          {"complete": false, "checked_jobs": 7000, "invalid_jobs": 0, "checked_schedules": 0, "invalid_schedules": 0}""");
+      gateway.answers(call -> call.startsWith("POST "), 200, INCOMPLETE_CHECK);
       assertThat(expect(1, set(FIRST, "--dry-run")).out()).contains("timed out after the oldest 7000 jobs", "needs --force.");
 
       gateway.answers(call -> call.startsWith("POST "), Gateway.BREAKS, "");
@@ -199,6 +206,23 @@ final class ContractCommandsTest {
       gateway.answers(call -> call.contains("/contract"), 404, api.get("/v1/absent").text());
       assertThat(expect(2, set(FIRST)).err()).contains("too old");
       assertThat(expect(1, call("queues", "contract", "get", "q")).err()).contains("too old");
+    }
+  }
+
+  @Test
+  void incomplete_check_does_not_block_a_change_that_accepts_all_old_payloads() throws IOException {
+    // The server's own check finds this job, and so rejects each request without force, as it does after a timeout.
+    api.aQueuedJob();
+    set(FIRST, "--force");
+    try (Gateway gateway = new Gateway(api)) {
+      server = gateway.uri().toString();
+      gateway.answers(call -> call.contains("/contract/check"), 200, INCOMPLETE_CHECK);
+
+      assertThat(expect(1, set(FIRST.replace("[se, no]", "[no]"), "--accept-breaks")).out()).contains("newer jobs may not fit", "needs --force.");
+      assertThat(expect(0, set(WITH_NOTE, "--dry-run")).out()).contains("Newer jobs fit too");
+      assertThat(revision()).isOne();
+
+      assertThat(expect(0, set(WITH_NOTE)).out()).contains("Newer jobs fit too", "Stored revision 2");
     }
   }
 

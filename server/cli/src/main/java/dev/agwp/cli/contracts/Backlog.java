@@ -23,13 +23,13 @@ record Backlog(boolean needsForce, List<String> lines, Optional<ContractCheck> c
     return new Backlog(false, List.of("Unfinished jobs and schedules were not checked, because " + cause + "."), Optional.empty());
   }
 
-  /** Shows the detail of the server's rejection, with a line for each job and schedule. */
   static Backlog ofRejection(String detail) {
-    String sentence = detail.replaceFirst("^in ", "In ");
-    return new Backlog(true, sentence.replaceAll("(?:(?<=:) |(?<=\\)), )(?=(?:job|schedule) \\S+ \\()", "\n  ").lines().toList(), Optional.empty());
+    return new Backlog(true, List.of("The server rejected the contract: " + detail + ". With the read scope, this report has more detail."),
+        Optional.empty());
   }
 
-  static Backlog of(ContractCheck check) {
+  /** @param acceptsOldPayloads whether the new contract accepts every payload that the stored contract accepts */
+  static Backlog of(ContractCheck check, boolean acceptsOldPayloads) {
     List<ContractViolation> violations = Objects.requireNonNullElse(check.getViolations(), List.of());
     List<String> lines = new ArrayList<>();
     lines.add("Unfinished jobs that do not fit: " + check.getInvalidJobs() + " of " + check.getCheckedJobs() + ". Schedules that do not fit: "
@@ -39,10 +39,12 @@ record Backlog(boolean needsForce, List<String> lines, Optional<ContractCheck> c
     if (invalid > violations.size()) {
       lines.add("  and " + (invalid - violations.size()) + " more");
     }
+    boolean restFits = check.getComplete() || acceptsOldPayloads;
     if (!check.getComplete()) {
-      lines.add("The check timed out after the oldest " + check.getCheckedJobs() + " jobs; newer jobs may not fit.");
+      lines.add("The check timed out after the oldest " + check.getCheckedJobs() + " jobs"
+          + (restFits && invalid == 0 ? ". Newer jobs fit too, because the change rejects no payload that was valid." : "; newer jobs may not fit."));
     }
-    return new Backlog(invalid > 0 || !check.getComplete(), lines, Optional.of(check));
+    return new Backlog(invalid > 0 || !restFits, lines, Optional.of(check));
   }
 
   private static String describe(ContractViolation violation) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.diff.document.Document;
+import dev.agwp.spec.diff.document.SchemaForm;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -36,6 +37,22 @@ final class ComparedDocument {
     }
     normalize(document, message, position);
     return Contract.of(document);
+  }
+
+  /** Returns a copy whose open objects have a schema for undeclared fields, because contract-diff compares a new field only with such a schema. */
+  static Contract withSchemaForOtherFields(Contract compared) {
+    ObjectNode document = compared.document().deepCopy();
+    addSchemaForOtherFields(document);
+    return Contract.of(document);
+  }
+
+  private static void addSchemaForOtherFields(JsonNode node) {
+    node.forEach(ComparedDocument::addSchemaForOtherFields);
+    JsonNode others = node.path(OTHER_FIELDS);
+    if (node instanceof ObjectNode schema && (others.booleanValue() || (others.isObject() && SchemaForm.withoutWords(others).isEmpty()))) {
+      // This allows any value. contract-diff would reduce an empty schema to true.
+      schema.putObject(OTHER_FIELDS).put("deprecated", false);
+    }
   }
 
   private static void normalize(JsonNode node, Message message, Message position) {

@@ -10,4 +10,8 @@ import java.util.List;
  * @param breaks empty if the change is harmless
  * @param advice how to make the change without a break; empty if there is no special way
  */
-record ContractChange(String location, String message, List<Party> breaks, String advice) {}
+record ContractChange(String location, String message, List<Party> breaks, String advice) {
+  boolean mayRejectPayloads() {
+    return breaks.contains(Party.PRODUCERS) || breaks.contains(Party.UNKNOWN);
+  }
+}

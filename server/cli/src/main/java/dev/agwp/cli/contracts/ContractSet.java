@@ -8,6 +8,7 @@ import dev.agwp.cli.client.Server;
 import dev.agwp.cli.contracts.SetReport.Outcome;
 import dev.agwp.sdk.AgwpException;
 import dev.agwp.sdk.model.CheckQueueContractRequest;
+import dev.agwp.sdk.model.ContractCheck;
 import dev.agwp.sdk.model.QueueContract;
 import dev.agwp.sdk.model.SetQueueContractRequest;
 import dev.agwp.spec.diff.document.JsonValues;
@@ -80,20 +81,31 @@ final class ContractSet extends RemoteCommand {
       return new SetReport(queue, Outcome.UNCHANGED, previous, previous, List.of(), Backlog.NOT_NEEDED, approvals());
     }
     List<ContractChange> changes = stored.map(document -> ContractComparison.between(document, file)).orElse(List.of());
-    if (!dryRun && SetReport.missing(changes, Backlog.NOT_NEEDED, approvals()).isEmpty()) {
-      return store(server, file, previous, changes);
+    Backlog withoutReadScope = Backlog.notChecked("the token lacks the read scope");
+    if (!dryRun && !force && SetReport.missing(changes, Backlog.NOT_NEEDED, approvals()).isEmpty()) {
+      // The server checks the jobs and schedules itself, so they are usually scanned only once.
+      SetReport report = store(server, file, previous, changes, Backlog.FITS, false);
+      if (report.outcome() != Outcome.REFUSED) {
+        return report;
+      }
+      withoutReadScope = report.backlog();
     }
-    Backlog backlog = check(server, file);
-    Outcome outcome = SetReport.missing(changes, backlog, approvals()).isEmpty() ? Outcome.WOULD_STORE : Outcome.REFUSED;
-    return new SetReport(queue, outcome, previous, previous, changes, backlog, approvals());
+    boolean acceptsOldPayloads = stored.isPresent() && changes.stream().noneMatch(ContractChange::mayRejectPayloads);
+    Optional<ContractCheck> check = check(server, file);
+    Backlog backlog = check.map(counts -> Backlog.of(counts, acceptsOldPayloads)).orElse(withoutReadScope);
+    boolean isRefused = !SetReport.missing(changes, backlog, approvals()).isEmpty();
+    if (isRefused || dryRun) {
+      return new SetReport(queue, isRefused ? Outcome.REFUSED : Outcome.WOULD_STORE, previous, previous, changes, backlog, approvals());
+    }
+    return store(server, file, previous, changes, backlog, force || acceptsOldPayloads);
   }
 
-  /** The server checks the jobs and schedules as part of this call. */
-  private SetReport store(Server server, ContractFile file, int previous, List<ContractChange> changes) {
+  /** @param skipsCheck whether the server stores the document without checking the jobs and schedules */
+  private SetReport store(Server server, ContractFile file, int previous, List<ContractChange> changes, Backlog backlog, boolean skipsCheck) {
     try {
-      int revision = server.api()
-          .setQueueContract(queue, new SetQueueContractRequest().document(file.fields()).expectedRevision(previous).force(force)).getRevision();
-      return new SetReport(queue, Outcome.STORED, previous, revision, changes, force ? Backlog.notChecked("of --force") : Backlog.FITS, approvals());
+      SetQueueContractRequest request = new SetQueueContractRequest().document(file.fields()).expectedRevision(previous).force(skipsCheck);
+      return new SetReport(queue, Outcome.STORED, previous, server.api().setQueueContract(queue, request).getRevision(), changes, backlog,
+          approvals());
     } catch (AgwpException failure) {
       if ("stale_revision".equals(failure.reason())) {
         return new SetReport(queue, Outcome.CONFLICT, previous, previous, List.of(), Backlog.NOT_NEEDED, approvals());
@@ -106,13 +118,13 @@ final class ContractSet extends RemoteCommand {
     }
   }
 
-  private Backlog check(Server server, ContractFile file) {
+  /** Returns nothing if the token lacks the read scope, which only a dry run requires. */
+  private Optional<ContractCheck> check(Server server, ContractFile file) {
     try {
-      return Backlog.of(server.api().checkQueueContract(queue, new CheckQueueContractRequest().document(file.fields())));
+      return Optional.of(server.api().checkQueueContract(queue, new CheckQueueContractRequest().document(file.fields())));
     } catch (AgwpException failure) {
-      // The change is already refused, so the check would only add reasons.
       if (!dryRun && failure.code().equals("permission_denied")) {
-        return Backlog.notChecked("the token lacks the read scope");
+        return Optional.empty();
       }
       throw failure;
     }

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +30,7 @@ final class MessageComparison {
   private static final Pattern BODY = Pattern.compile("the (?:request body|200 response) of `POST (/[^`]*)`");
   private static final Pattern SIDE = Pattern.compile("\\b(?:request|response) (property|schema) `");
   private static final Pattern INLINE_PLACE = Pattern.compile("^post (/\\S*) (?:request|200)");
+  private static final Pattern STEP = Pattern.compile("[.\\[ ]");
   /** These concern generated names, or result from comparing one message at a time. */
   private static final Pattern UNLISTED = Pattern.compile("generated-.*|(unused-)?schema-.*|protobuf-.*");
   private static final Set<Rule> REMOVALS = Set.of(Rule.REQUEST_PROPERTY_REMOVED, Rule.RESPONSE_PROPERTY_REMOVED);
@@ -66,14 +68,30 @@ final class MessageComparison {
 
   private void compare(Contract before, Contract after, boolean asRequest) {
     Function<Change, Explanation> explain = Explanation.between(before, after);
+    Set<String> restricted = asRequest && message == Message.PAYLOAD ? restrictedPlaces(before, after) : Set.of();
     for (Change found : ContractDiff.between(before, after)) {
       if (!UNLISTED.matcher(found.rule().id()).matches()) {
         Change reported = withDecimalFormat(found, asRequest);
         Change change = new Change(reported.rule(), originalPlace(reported.place()), reported.before(), reported.after());
         String sentence = (inJobTerms(explain.apply(reported).sentence()) + " " + reported.detail()).strip();
-        findings.computeIfAbsent(identity(change), key -> new ArrayList<>()).add(new Finding(change, sentence, broken(change, asRequest)));
+        Finding finding = found.rule() == Rule.REQUEST_PROPERTY_ADDED && restricted.contains(found.place())
+            ? new Finding(change, sentence + " The old contract allowed other values under this name.", Optional.of(Party.PRODUCERS))
+            : new Finding(change, sentence, broken(change, asRequest));
+        findings.computeIfAbsent(identity(change), key -> new ArrayList<>()).add(finding);
       }
     }
+  }
+
+  /** Returns the places that reject values which were valid. A field that is new in an open object can be one of them. */
+  private static Set<String> restrictedPlaces(Contract before, Contract after) {
+    return ContractDiff.between(ComparedDocument.withSchemaForOtherFields(before), ComparedDocument.withSchemaForOtherFields(after)).stream()
+        .filter(change -> change.rule().breaks().contains(Breaks.OLD_CLIENTS))
+        .flatMap(change -> Stream.concat(Stream.of(change.place()), enclosingPlaces(change.place()))).collect(Collectors.toSet());
+  }
+
+  /** For {@code Charge.lines[].price}, returns {@code Charge}, {@code Charge.lines} and {@code Charge.lines[]}. */
+  private static Stream<String> enclosingPlaces(String place) {
+    return STEP.matcher(place).results().map(step -> place.substring(0, step.start()));
   }
 
   /** The two comparisons can show different values for the same change of {@code additionalProperties}. */

@@ -80,8 +80,9 @@ record SetReport(String queue, Outcome outcome, int previous, int revision, List
     }
     broken.stream().filter(party -> !approvals.contains(Approval.toBreak(party)))
         .forEach(party -> advice.add(deployment(party) + ", then add " + Approval.toBreak(party).option() + "."));
-    if (backlog.needsForce() && !approvals.contains(Approval.FORCE)) {
-      advice.add("Let those jobs finish or cancel them, and update those schedules. With --force, the jobs stay queued and the schedules stop.");
+    if (backlog.needsForce()) {
+      advice.add((approvals.contains(Approval.FORCE) ? "" : "Let those jobs finish or cancel them, and update those schedules. ")
+          + "With --force, jobs that do not fit stay queued, and schedules that do not fit stop running.");
     }
     if (outcome == Outcome.REFUSED) {
       changes.stream().map(ContractChange::advice).filter(line -> !line.isEmpty()).distinct().forEach(advice::add);

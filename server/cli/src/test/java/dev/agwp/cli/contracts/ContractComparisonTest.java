@@ -100,6 +100,9 @@ final class ContractComparisonTest {
       properties: {a: {}}                             | properties: {a: {}}, additionalProperties: true        | ''                | ''
       properties: {a: {}}, additionalProperties: true | properties: {a: {}}                                    | producers         | ''
       properties: {a: {}}, additionalProperties: {type: string} | properties: {a: {}}                          | producers workers | readers
+      additionalProperties: true                      | additionalProperties: true, properties: {b: {type: string}}  | producers   | ''
+      additionalProperties: {}                        | additionalProperties: {}, properties: {b: {required: [c]}}   | producers   | ''
+      additionalProperties: true                      | additionalProperties: true, properties: {b: {title: Any}}    | ''          | ''
       properties: {a: {}}, patternProperties: {^x: {}} | properties: {a: {}}                                   | producers workers | readers
       description: Anything                           | properties: {a: {}}                                    | producers         | ''
       properties: {a: {}, b: {}}                      | allOf: [{properties: {a: {}}}, {properties: {b: {}}}]  | ''                | ''

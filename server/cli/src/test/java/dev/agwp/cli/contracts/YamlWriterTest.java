@@ -20,8 +20,8 @@ import org.yaml.snakeyaml.Yaml;
 final class YamlWriterTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "no", "N", "On", "null", "~", "1.0", "1e3", "0o17", "1_000", "12:30", "2030-01-31", "200", "<<", "=", "a: b",
-      "a #b", " a ", "it's", "^\\d+$", "*a", "one\ntwo", "one\n  two\n", "\n\n", " one\ntwo\n\n", "one \ntwo", "a\tb\r\n", "größer 😀", "a\u0085b\u2028c",
-      "\u001b[31m", "##[error]a", "a\n::error::b"})
+      "a #b", " a ", "it's", "^\\d+$", "*a", "one\ntwo", "one\n  two\n", "\n\n", " one\ntwo\n\n", "one \ntwo", "a\tb\r\n", "größer 😀",
+      "a\u0085b\u2028c", "\u001b[31m", "##[error]a", "a\n::error::b"})
   void string_is_read_back_in_yaml_1_1_and_1_2_and_cannot_control_a_terminal(String text) {
     ObjectNode value = Json.MAPPER.createObjectNode();
     value.putArray(text).add(text);
