@@ -60,17 +60,24 @@ final class Assertions {
 
   private static Check type(List<String> names) {
     Predicate<JsonNode> fits = names.stream().map(Assertions::hasType).reduce(Predicate::or).orElseThrow();
-    return check("type", (value, budget) -> fits.test(value), () -> "must be " + names.stream().map(name -> switch (name) {
+    String rule = "must be " + names.stream().map(name -> switch (name) {
       case "null" -> name;
       case "integer", "object", "array" -> "an " + name;
       default -> "a " + name;
-    }).collect(Collectors.joining(" or ")));
+    }).collect(Collectors.joining(" or "));
+    return (value, location, validation) -> {
+      if (!fits.test(value)) {
+        validation.report("type", location,
+            () -> value.isNumber() && names.contains("integer") ? "must be an integer without a fraction or an exponent" : rule);
+      }
+    };
   }
 
   private static Predicate<JsonNode> hasType(String name) {
     return switch (name) {
       case "string" -> JsonNode::isTextual;
-      case "integer" -> JsonValues::isInteger;
+      // JSON Schema also allows 1.0, which the integer types of Go and Java reject.
+      case "integer" -> JsonNode::isIntegralNumber;
       case "number" -> JsonNode::isNumber;
       case "boolean" -> JsonNode::isBoolean;
       case "object" -> JsonNode::isObject;

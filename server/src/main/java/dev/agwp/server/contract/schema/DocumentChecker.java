@@ -4,6 +4,7 @@ import static dev.agwp.server.contract.schema.Place.REF;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agwp.spec.ReferencePosition;
+import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -97,7 +98,7 @@ final class DocumentChecker {
       case VALUES -> elements(keyword);
       case NAMES -> checkNames(keyword);
       case NAMES_BY_NAME -> members(keyword).forEach(DocumentChecker::checkNames);
-      case COUNT -> keyword.require(JsonValues.isInteger(value) && value.decimalValue().signum() >= 0, "must be an integer of at least 0");
+      case COUNT -> keyword.require(isCount(value), "must be an integer of at least 0");
       case NUMBER -> keyword.require(value.isNumber(), "must be a number");
       case EXCLUSIVE_BOUND -> {
         String bound = SchemaInliner.inclusive(keyword.name());
@@ -126,6 +127,10 @@ final class DocumentChecker {
       String reference = string(variant);
       checkLater(variant.target(SCHEMA_NAME.matcher(reference).matches() ? "#/components/schemas/" + reference : reference));
     }
+  }
+
+  private static boolean isCount(JsonNode value) {
+    return value.isNumber() && value.decimalValue().signum() >= 0 && JsonValues.isMultiple(value.decimalValue(), BigDecimal.ONE);
   }
 
   private static void checkType(Place type) {

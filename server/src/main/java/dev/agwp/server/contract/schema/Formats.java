@@ -69,7 +69,7 @@ final class Formats {
 
   private static Format integer(String description, BigDecimal min, BigDecimal max) {
     return new Format(description, value -> !value.isNumber()
-        || (JsonValues.isInteger(value) && value.decimalValue().compareTo(min) >= 0 && value.decimalValue().compareTo(max) <= 0));
+        || (value.isIntegralNumber() && value.decimalValue().compareTo(min) >= 0 && value.decimalValue().compareTo(max) <= 0));
   }
 
   private static Predicate<String> matching(String regex) {

@@ -73,7 +73,7 @@ final class JobTypeReader {
     }
     Place body = follow(requestBody);
     checkFields(body, BODY_FIELDS);
-    return schema(body, "must allow an object, because a payload is always a JSON object; make the value a property of an object");
+    return schema(body, "readOnly", "must allow an object, because a payload is always a JSON object; make the value a property of an object");
   }
 
   @Nullable
@@ -90,20 +90,20 @@ final class JobTypeReader {
       JsonNode content = response.node().path("content");
       if (!content.isMissingNode() && !(content.isObject() && content.isEmpty())) {
         status.require(status.name().equals("200"), "must not have content; declare the result under the status 200");
-        result = schema(response, "must allow an object, because a result is always a JSON object; the SDKs store any other value as"
+        result = schema(response, "writeOnly", "must allow an object, because a result is always a JSON object; the SDKs store any other value as"
             + " {\"value\": ...}, so declare an object with the property value");
       }
     }
     return result;
   }
 
-  private JsonNode schema(Place message, String ifNoObjectFits) {
+  private JsonNode schema(Place message, String omittedFlag, String ifNoObjectFits) {
     Place content = message.member("content");
     content.require(content.node().has(JSON), "must have the media type " + JSON);
     Place mediaType = follow(content.member(JSON));
     checkFields(mediaType, MEDIA_TYPE_FIELDS);
     Place schema = mediaType.member("schema");
-    JsonNode inlined = schema.exists() ? inliner.inline(schema) : JsonNodeFactory.instance.objectNode();
+    JsonNode inlined = schema.exists() ? inliner.inline(schema, omittedFlag) : JsonNodeFactory.instance.objectNode();
     schema.require(DeclaredFields.allowsObject(inlined), ifNoObjectFits);
     return inlined;
   }

@@ -12,11 +12,6 @@ final class JsonValues {
 
   private JsonValues() {}
 
-  /** As in JSON Schema, 1.0 and 1e3 are integers. */
-  static boolean isInteger(JsonNode value) {
-    return value.isIntegralNumber() || (value.isNumber() && isMultiple(value.decimalValue(), BigDecimal.ONE));
-  }
-
   static boolean isMultiple(BigDecimal number, BigDecimal positiveDivisor) {
     BigInteger digits = number.unscaledValue();
     BigInteger divisor = positiveDivisor.unscaledValue();

@@ -26,13 +26,19 @@ final class SchemaInliner {
   private final Set<JsonNode> expanding = Collections.newSetFromMap(new IdentityHashMap<>());
   private int subschemas;
   private long chars;
+  /** Marks the properties that OpenAPI omits from the message whose schema is being inlined. */
+  private String omittedFlag = "";
+  private boolean hasSeenFlag;
 
   /** Returns {@code minimum} for {@code exclusiveMinimum}, and likewise for the maximum. */
   static String inclusive(String exclusive) {
     return exclusive.substring("exclusive".length()).toLowerCase(Locale.ROOT);
   }
 
-  JsonNode inline(Place schema) {
+  /** The flag is {@code readOnly} for a payload and {@code writeOnly} for a result. It is the one annotation that is kept. */
+  JsonNode inline(Place schema, String flag) {
+    omittedFlag = flag;
+    hasSeenFlag = false;
     return inline(schema, 1);
   }
 
@@ -52,7 +58,17 @@ final class SchemaInliner {
       }
     }
     convertBooleanBounds(own);
+    if (schema.node().has("discriminator")) {
+      AnnotationRules.checkDiscriminator(own, schema.member("discriminator"));
+    }
+    if (schema.node().path(omittedFlag).booleanValue()) {
+      own.put(omittedFlag, true);
+      hasSeenFlag = true;
+    }
     JsonNode inlined = schema.node().has(REF) ? combine(own, expand(schema.member(REF), depth)) : own;
+    if (hasSeenFlag) {
+      AnnotationRules.checkRequired(inlined, omittedFlag, schema);
+    }
     if (!schema.node().path("nullable").booleanValue()) {
       return inlined;
     }

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which documents are contracts, and where the error of any other points. */
 final class ContractDocumentTest {
@@ -166,6 +167,50 @@ final class ContractDocumentTest {
   void error_in_a_referenced_schema_points_to_where_it_is_written() {
     assertThat(rejection(document(FIRST, "S0: {properties: {id: {pattern: '('}}}")))
         .isEqualTo("document/components/schemas/S0/properties/id/pattern is not a valid ECMA-262 regular expression");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"properties: {kind: {enum: [cat, dog]}}",
+      "oneOf: [{properties: {kind: {const: cat}}}, {properties: {kind: {type: string}}}]",
+      "properties: {kind: {enum: [cat, dog]}}, anyOf: [{required: [purrs]}, {required: [barks]}]"})
+  void discriminator_without_tagged_variants_is_rejected(String keywords) {
+    assertThat(rejection(document(FIRST, "S0: {discriminator: {propertyName: kind}, " + keywords + "}")))
+        .startsWith("document/components/schemas/S0/discriminator must be beside a oneOf or anyOf in which each variant has a const or an enum");
+  }
+
+  @Test
+  void discriminator_with_tagged_variants_is_accepted() {
+    JobContract contract = JobContract.compile(document("{discriminator: {propertyName: kind}, oneOf: [" + FIRST + ", " + reference(1) + "]}",
+        "S0: {allOf: [{required: [kind]}, {properties: {kind: {const: cat}}}]}, S1: {properties: {kind: " + reference(2) + "}}, S2: {enum: [dog]}"));
+
+    assertThat(contract.checkPayload("job", json("{kind: dog}"))).isEmpty();
+    assertThat(lines(contract.checkPayload("job", json("{kind: bogus}")))).containsExactly("payload/kind must be cat or dog");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      {required: [id], properties: {id: {readOnly: true}}}                          | readOnly
+      {required: [id], properties: {id: {writeOnly: true, nullable: true}}}         | writeOnly
+      {required: [id], allOf: [{properties: {id: {allOf: [{readOnly: true}]}}}]}    | readOnly
+      """)
+  void required_property_that_openapi_omits_is_rejected(String schema, String flag) {
+    assertThat(rejection(document(FIRST, "S0: " + schema)))
+        .startsWith("document/components/schemas/S0 must not require the " + flag + " property id; use separate schemas");
+  }
+
+  @Test
+  void payload_may_require_a_write_only_property_and_a_result_a_read_only_one() {
+    JobContract contract = JobContract.compile(json("""
+        openapi: 3.1.0
+        paths:
+          /job:
+            post:
+              requestBody: {content: {application/json: {schema: {required: [key], properties: {key: {writeOnly: true}, id: {readOnly: true}}}}}}
+              responses: {'200': {content: {application/json: {schema: {required: [id], properties: {id: {readOnly: true}}}}}}}
+        """));
+
+    assertThat(lines(contract.checkPayload("job", "{}"))).containsExactly("payload/key is required");
+    assertThat(lines(contract.checkResult("job", "{}"))).containsExactly("result/id is required");
   }
 
   @Test

@@ -63,8 +63,9 @@ final class JobContractTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
       {type: string}                         | "a"          | null            | v must be a string
-      {type: [integer, 'null']}              | 7.0          | 7.5             | v must be an integer or null
-      {type: integer}                        | 1e999999999  | 1e-999999999    | v must be an integer
+      {type: [integer, 'null']}              | 7            | "7"             | v must be an integer or null
+      {type: integer}                        | 1999         | 1999.0          | v must be an integer without a fraction or an exponent
+      {type: integer}                        | 9223372036854775808 | 1E+3     | v must be an integer without a fraction or an exponent
       {type: string, nullable: true}         | null         | 1               | v must be a string
       {enum: [eur, usd], nullable: true}     | null         | "secret"        | v must be one of eur, usd
       {enum: [1, '2', {a: 1, b: [2]}]}       | {"b":[2.0],"a":1e0} | 2        | v must be one of 1, "2", {"a":1,"b":[2]}

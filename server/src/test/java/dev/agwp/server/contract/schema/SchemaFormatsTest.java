@@ -58,8 +58,8 @@ final class SchemaFormatsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"int32, 2147483647, 2147483648", "int32, -2147483648, 0.5", "int64, -9223372036854775808, -9223372036854775809",
-      "int64, 1e18, 1e999999999"})
+  @CsvSource({"int32, 2147483647, 2147483648", "int32, -2147483648, 1.0", "int64, -9223372036854775808, -9223372036854775809",
+      "int64, 9223372036854775807, 1e999999999"})
   void integer_format_is_asserted(String format, String valid, String invalid) {
     JobContract contract = withField("{format: " + format + "}");
 
