@@ -31,6 +31,8 @@ public final class DashboardResource {
       "job-filters.js", "job-history.js", "job-search.js", "job-text.js", "job.js", "jobs.js", "leases.js", "log-rows.js", "log-text.js",
       "log-viewer.js", "log.css", "main.js", "operate.js", "overview.js", "page-state.js", "problems.js", "queue-charts.js", "queue-history.js",
       "enqueue.js", "job-finder.js", "job-query.js", "permissions.js",
+      "contract-card.js", "contract.css", "contract.js", "enqueue-payload.js", "field-errors.js", "schema-example.js", "schema-fields.js",
+      "schema.js",
       "queue-status.js", "queue.js", "schedules.js", "status.js", "style.css", "tables.css", "time-bars.js", "webhooks.js", "widgets.js",
       "worker-command.js", "workers.js");
 

@@ -42,6 +42,8 @@ export class Refused extends Error {
   constructor(status, problem) {
     super(problem.detail);
     this.code = problem.code;
+    this.reason = problem.reason;
+    this.errors = problem.errors ?? [];
     this.mayPass = status === TOO_MANY_REQUESTS || status >= INTERNAL;
   }
 }

@@ -1,6 +1,8 @@
 import { Refused, create, newRequestId } from './api.js';
 import { action, ask, tell } from './ask.js';
 import { field, h } from './elements.js';
+import { payloadControls } from './enqueue-payload.js';
+import { formAlert, violationsOf } from './field-errors.js';
 import { openJob } from './job-actions.js';
 import { nameOf } from './job-text.js';
 
@@ -25,30 +27,35 @@ let unconfirmed;
 /**
  * @param {string[]} queues suggestions
  * @param {string} [queue] the initial choice
+ * @param {string} [type] the initial choice among the types of the queue's contract
  * @returns {HTMLElement}
  */
-export function enqueueAction(queues, queue = queues.length === 1 ? queues[0] : '') {
-  /** @type {(typed: Typed, error?: string) => unknown[]} */
-  const form = (typed, error) => [
-    error && h('p', { role: 'alert' }, error),
-    unconfirmed && h('p', {}, 'The last request may have enqueued this job. It is safe to submit it again: the job will not be enqueued twice.'),
-    field('Queue', 'queue', typed.queue, { ...NAME, required: true, list: 'queue-names' }),
-    h(
-      'datalist',
-      { id: 'queue-names' },
-      queues.map((value) => h('option', { value })),
-    ),
-    h('label', {}, 'Payload (a JSON object)', h('textarea', { name: 'payload', rows: 6, spellcheck: 'false' }, typed.payload)),
-    h(
-      'fieldset',
-      {},
-      h('legend', {}, 'Optional'),
-      field('Type', 'type', typed.type, { ...NAME, maxlength: 256 }),
-      field('Name', 'name', typed.name, NAME),
-      field('Labels (comma-separated)', 'labels', typed.labels),
-      INTEGERS.map(([name, label, min, max]) => field(label, name, typed[name], { type: 'number', min, max })),
-    ),
-  ];
+export function enqueueAction(queues, queue = queues.length === 1 ? queues[0] : '', type = undefined) {
+  /** @type {(typed: Partial<Typed>, error?: Error) => unknown[]} */
+  const form = (typed, error) => {
+    const queueField = field('Queue', 'queue', typed.queue, { ...NAME, required: true, list: 'queue-names' });
+    const freeType = field('Type', 'type', typed.type, { ...NAME, maxlength: 256 });
+    return [
+      error && formAlert(error),
+      unconfirmed && h('p', {}, 'The last request may have enqueued this job. It is safe to submit it again: the job will not be enqueued twice.'),
+      queueField,
+      h(
+        'datalist',
+        { id: 'queue-names' },
+        queues.map((value) => h('option', { value })),
+      ),
+      payloadControls(queueField.control, freeType, typed, violationsOf(error)),
+      h(
+        'fieldset',
+        {},
+        h('legend', {}, 'Optional'),
+        freeType,
+        field('Name', 'name', typed.name, NAME),
+        field('Labels (comma-separated)', 'labels', typed.labels),
+        INTEGERS.map(([name, label, min, max]) => field(label, name, typed[name], { type: 'number', min, max })),
+      ),
+    ];
+  };
   /** Asks again, with what was typed, until the server accepts the job. @type {(typed: Typed) => Promise<string>} */
   const submit = async (typed) => {
     const address = location.hash;
@@ -58,11 +65,11 @@ export function enqueueAction(queues, queue = queues.length === 1 ? queues[0] : 
       return isNew ? `Enqueued ${nameOf(job)} in ${job.queue}.` : `The earlier request had already enqueued ${nameOf(job)} in ${job.queue}.`;
     } catch (error) {
       tell('');
-      const corrected = await ask(LABEL, form(typed, /** @type {Error} */ (error).message));
+      const corrected = await ask(LABEL, form(typed, /** @type {Error} */ (error)));
       return corrected ? submit(corrected) : '';
     }
   };
-  return action(LABEL, () => form(unconfirmed?.typed ?? { queue, payload: '{}' }), submit, undefined, 'enqueue');
+  return action(LABEL, () => form(unconfirmed?.typed ?? { queue, type }), submit, undefined, 'enqueue');
 }
 
 /** @param {Typed} typed */

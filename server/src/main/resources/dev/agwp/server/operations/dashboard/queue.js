@@ -1,5 +1,6 @@
 /** @import { Page, Parameters, Queue, Worker } from './types.js' */
 import { all, get } from './api.js';
+import { contractCard } from './contract-card.js';
 import { count, facts, h, length, link, numeric, table, when, who, words } from './elements.js';
 import { enqueueAction } from './enqueue.js';
 import { queueHaltsNotice } from './halts.js';
@@ -26,10 +27,11 @@ const REASONS_MAX = 10;
 export async function queuePage(name, { period: chosen = 'hour' }) {
   const period = Object.hasOwn(PERIODS, chosen) ? chosen : 'hour';
   const queue = await get(`/v1/queues/${encodeURIComponent(name)}`);
-  const [workers, [history], dead] = await Promise.all([
+  const [workers, [history], dead, contract] = await Promise.all([
     /** @type {Promise<Worker[]>} */ (all('/v1/workers', 'workers', { queue: name })),
     histories([name], period),
     queue.depth.dead > 0 && deadJobsCard(name),
+    contractCard(queue),
   ]);
   const periods = Object.keys(PERIODS).map((each) => ({
     text: words(each),
@@ -39,6 +41,7 @@ export async function queuePage(name, { period: chosen = 'hour' }) {
   const settings = facts({
     'Fencing token': queue.require_fencing ? 'Required' : 'Not required',
     Attestation: words(queue.attestation ?? 'none'),
+    Contract: !contract && ['None. Add one with ', h('code', {}, 'agwp queues contract set'), '.'],
     Fair: queue.fair && 'Concurrency keys take turns',
     ...Object.fromEntries(Object.entries({ ...LIMITS, ...KEY_RATE, ...RETRIES }).map(([field, label]) => [label, queue[field]])),
   });
@@ -64,6 +67,7 @@ export async function queuePage(name, { period: chosen = 'hour' }) {
       tiles(queue),
       card(`Last ${period}`, queueCharts(history), tabs('Period', periods)),
       h('div', { class: 'columns' }, card('Workers', noWorker || workersTable(workers), demand(queue)), dead),
+      contract,
       offenders('Calls without a fencing token', queue.unfenced_calls),
       offenders('Invalid attestations', queue.attestation_faults),
       h('div', { class: 'columns' }, card('Settings', [settings, h('div', { class: 'actions' }, settingActions(queue))]), danger),

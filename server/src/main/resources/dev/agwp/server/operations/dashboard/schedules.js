@@ -1,6 +1,7 @@
 import { create, list, parse, patch, post } from './api.js';
 import { action, ask } from './ask.js';
 import { badge, choice, field, h, link, table, when } from './elements.js';
+import { formAlert, jsonField, violationsOf } from './field-errors.js';
 import { openJob } from './job-actions.js';
 import { nameOf } from './job-text.js';
 import { card, emptyState } from './widgets.js';
@@ -38,12 +39,12 @@ export async function schedules() {
 /** Asks again, with what was typed, until the server takes it. */
 function editing(label, { schedule: name, job, ...settings }) {
   const shown = { ...settings, job: JSON.stringify(job, null, 2) };
-  const fields = (typed) => [
+  const fields = (typed, errors = []) => [
     name ? h('p', {}, `Jobs that ${name} has already enqueued do not change.`) : field('Name', 'schedule', typed.schedule, { required: true }),
     field('Cron (minute, hour, day, month, weekday)', 'cron', typed.cron, { required: true }),
     field('Time zone', 'time_zone', typed.time_zone, { required: true }),
     choice('Missed runs', 'missed_runs', typed.missed_runs, Object.entries(MISSED)),
-    h('label', {}, 'Job (JSON)', h('textarea', { name: 'job', rows: 8, required: true, spellcheck: 'false' }, typed.job)),
+    jsonField('Job (JSON)', h('textarea', { id: 'job', name: 'job', rows: 8, required: true, spellcheck: 'false' }, typed.job), errors, 'job'),
   ];
   /** @param unanswered the name of one that may have been added by the try before */
   const save = async ({ schedule = name, ...typed }, unanswered) => {
@@ -61,7 +62,7 @@ function editing(label, { schedule: name, job, ...settings }) {
       });
       return `Saved ${schedule}.`;
     } catch (refused) {
-      const again = await ask(label, [h('p', { role: 'alert' }, refused.message), fields({ schedule, ...typed })]);
+      const again = await ask(label, [formAlert(refused), fields({ schedule, ...typed }, violationsOf(refused))]);
       return again ? save(again, sent) : '';
     }
   };

@@ -136,6 +136,7 @@ export interface Queue {
   demand: number;
   halted_sequences?: number;
   dead_letter_queue?: string;
+  contract_revision?: number;
 }
 
 export interface Worker {
