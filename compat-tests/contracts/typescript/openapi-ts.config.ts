@@ -14,6 +14,7 @@ export default defineConfig({
         number({ $, nodes, schema, symbols, utils }) {
           // The default, z.coerce.bigint(), would accept a string or a boolean.
           if (utils.shouldCoerceToBigInt(schema.format)) nodes.base = () => $(symbols.z).attr('bigint').call();
+          return undefined;
         },
       },
     },
