@@ -7,9 +7,9 @@ import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.Queries.ListJobsQuery;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.HostedServer;
-import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import dev.agwp.testing.Command.Finished;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs in Python, Go and TypeScript share a queue through the types that they generate from its contract. */
-@CiTier
+@Thorough
 final class ContractTypesEndToEndTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String AGWP = "../server/cli/target/agwp.jar";
