@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
-from typing import Any, Dict, List, Optional, Sequence, Tuple, Type, cast
+from typing import Any, ClassVar, Dict, List, Optional, Sequence, Tuple, Type, cast
 
 SERVER_TOO_OLD = "server_too_old"
 
@@ -15,6 +15,9 @@ class FieldError:
 
     field: str
     message: str
+
+    # In a response model, pydantic would otherwise reject a field that a later release adds.
+    __pydantic_config__: ClassVar[Dict[str, str]] = {"extra": "ignore"}
 
 
 class AgwpError(Exception):

@@ -5,7 +5,7 @@ from __future__ import annotations
 import base64
 import json
 import uuid
-from dataclasses import is_dataclass
+from dataclasses import asdict, is_dataclass
 from datetime import date, datetime, time
 from decimal import Decimal
 from enum import Enum
@@ -16,6 +16,7 @@ from pydantic import BaseModel, ConfigDict, ValidationInfo, model_validator
 from pydantic_core import to_jsonable_python
 from typing_extensions import Self
 
+from agwp._errors import FieldError
 from agwp._exact_json import Literals, loads
 
 _OF_SERVER = object()
@@ -222,6 +223,8 @@ def _each(value: Any, of_message: Callable[[Any], Any]) -> Any:
         return of_message(value)
     if isinstance(value, list):
         return [_each(item, of_message) for item in cast(List[object], value)]
+    if isinstance(value, FieldError):
+        return asdict(value)
     if of_message is Message.to_dict:
         return value
     if isinstance(value, datetime):
