@@ -2,7 +2,7 @@ use std::time::Duration;
 
 use crate::models::{Attestation, CompleteJobRequest, FailJobRequest, JobOutcome};
 use crate::server_limits::{self, TEXT_CHARS_MAX};
-use crate::{Error, Object};
+use crate::{Error, Object, Reason};
 
 pub(super) const INVALID_RESULT: &str = "invalid_result";
 const POSTPONE_MAX: Duration = Duration::from_secs(30 * 86_400);
@@ -122,7 +122,9 @@ impl Outcome {
     /// What is reported in its place when the server has refused it.
     pub(super) fn refused(&self, error: &Error) -> Self {
         let why = format!("the outcome was refused: {error}");
-        let is_about_result = error.refusal().is_some_and(|refusal| refusal.field_errors.iter().any(|error| error.field.ends_with("result")));
+        let is_about_result = error.refusal().is_some_and(|refusal| {
+            refusal.reason == Some(Reason::ContractViolation) || refusal.field_errors.iter().any(|error| error.field.ends_with("result"))
+        });
         let reason = if is_about_result { INVALID_RESULT } else { "outcome_refused" };
         if self.is_retry() { Self::retry(reason, cut(&why)) } else { Self::fatal(reason, &why) }
     }

@@ -85,7 +85,7 @@ public class AgwpException extends RuntimeException {
    * {@code attestation_invalid} or {@code attestation_mismatch}. Of leases and integrations: {@code unknown_lease}, {@code lease_held},
    * {@code not_holder}, {@code stale_fencing_token}, {@code lease_released}, {@code lease_expired}, {@code unknown_integration} or
    * {@code stale_base}. Of all of them: {@code removed}. Of any call: {@code slow_body}, or {@code server_too_old} if the call needs a newer server.
-   * Later releases may add some. Null if none of them applies.
+   * Of a queue with a contract: {@code contract_violation} or {@code stale_revision}. Later releases may add some. Null if none of them applies.
    */
   public @Nullable String reason() {
     return reason;

@@ -218,9 +218,10 @@ public final class Outcome {
   }
 
   /** Returns what is reported after the server has rejected this outcome. Only a retry stays one: a completion's work must not be repeated. */
-  Outcome refused(@Nullable String why) {
-    String message = cut("the outcome was rejected: " + why);
-    return isRetry() ? retry("outcome_refused", message, null) : giveUp("outcome_refused", message);
+  Outcome refused(AgwpException rejection) {
+    String reason = "contract_violation".equals(rejection.reason()) ? InvalidResultException.REASON : "outcome_refused";
+    String message = cut("the outcome was rejected: " + rejection.getMessage());
+    return isRetry() ? retry(reason, message, null) : giveUp(reason, message);
   }
 
   /** The beginning of a text that is not longer than the contract takes. */

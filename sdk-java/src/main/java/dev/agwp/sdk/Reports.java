@@ -109,7 +109,7 @@ final class Reports {
       return await(claim, outcome, delivery);
     } catch (AgwpException refused) {
       // The outcome itself was refused, for example a summary that is too long. Silence would leave the job to its lease.
-      return reportRefusal(claim, outcome.refused(refused.getMessage()), next);
+      return reportRefusal(claim, outcome.refused(refused), next);
     } finally {
       claim.end();
     }
