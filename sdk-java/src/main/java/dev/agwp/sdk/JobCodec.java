@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import dev.agwp.sdk.internal.DecodingRules;
+import dev.agwp.sdk.internal.PlainDecimals;
 import dev.agwp.sdk.internal.RequiredFields;
 import dev.agwp.sdk.internal.ValueType;
 import dev.agwp.sdk.nullness.Nullable;
@@ -20,7 +21,7 @@ import java.util.Objects;
 /** Converts between typed values and the JSON objects of payloads and results. */
 final class JobCodec {
   static final JobCodec DEFAULT = new JobCodec(DecodingRules.apply(Transport.JSON.copy()).disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
-      .registerModule(RequiredFields.module(type -> true)).registerModule(Optionals.module()), true);
+      .registerModule(RequiredFields.module(type -> true)).registerModule(Optionals.module()).registerModule(PlainDecimals.module()), true);
 
   private final ObjectMapper mapper;
   /** False for a user's mapper, whose own settings decide about nulls. */

@@ -46,7 +46,9 @@ final class ValueComparison {
   private Optional<String> compare(Object sent, Object received) {
     if (sent instanceof Number one && received instanceof Number other) {
       // An untyped field cannot keep the class of a number, and JSON has no negative zero. Only two BigDecimals also have a scale to compare.
-      return sameValue(isWithinEqualValue || (!(one instanceof BigDecimal && other instanceof BigDecimal) && haveSameValue(one, other)));
+      // A negative scale is not compared, because a decimal string has no exponent.
+      boolean keepsScale = one instanceof BigDecimal decimal && decimal.scale() >= 0 && other instanceof BigDecimal;
+      return sameValue(isWithinEqualValue || (!keepsScale && haveSameValue(one, other)));
     }
     if (sent instanceof JsonNode one && received instanceof JsonNode other) {
       return sameValue(

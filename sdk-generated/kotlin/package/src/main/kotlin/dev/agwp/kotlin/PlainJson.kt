@@ -29,6 +29,7 @@ import com.fasterxml.jackson.module.kotlin.isKotlinClass
 import com.fasterxml.jackson.module.kotlin.jacksonMapperBuilder
 import com.fasterxml.jackson.module.kotlin.readValue
 import dev.agwp.sdk.internal.DecodingRules
+import dev.agwp.sdk.internal.PlainDecimals
 import kotlin.reflect.full.memberProperties
 import kotlin.time.Duration
 import kotlin.time.Instant
@@ -73,6 +74,7 @@ private val PARSERS = JsonFactoryBuilder()
 @OptIn(ExperimentalUuidApi::class)
 private val OF_KOTLIN = jacksonMapperBuilder { enable(KotlinFeature.KotlinPropertyNameAsImplicitName) }
   .addModule(JavaTimeModule())
+  .addModule(PlainDecimals.module())
   .addModule(
     SimpleModule("agwp")
       .addSerializer(Duration::class.java, IsoDuration)

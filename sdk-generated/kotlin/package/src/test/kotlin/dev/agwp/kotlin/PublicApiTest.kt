@@ -18,6 +18,7 @@ class PublicApiTest {
     Worker::class,
     WorkerListener::class,
     ClaimedJob::class,
+    Decimal::class,
     JobType::class,
     JobTypeWithResult::class,
     JobResultException::class,
