@@ -608,6 +608,7 @@
               <include>sdk-java/spring-boot-starter/sample/src/*/java/**/*.java</include>
               <include>server/dist/src/build/*.java</include>
               <include>compat-tests/bench/src/*/java/**/*.java</include>
+              <include>compat-tests/contracts/java/src/**/*.java</include>
             </includes>
             <importOrder>
               <order>\#,</order>
@@ -622,6 +623,7 @@
           <kotlin>
             <includes>
               <include>sdk-generated/kotlin/package/src/**/*.kt</include>
+              <include>compat-tests/contracts/kotlin/src/**/*.kt</include>
             </includes>
             <!-- Generated sources. -->
             <excludes>

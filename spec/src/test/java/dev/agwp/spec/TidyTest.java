@@ -153,9 +153,10 @@ final class TidyTest {
     List<String> lines = new ArrayList<>();
     boolean inside = false;
     for (String line : source.lines().toList()) {
-      if (line.strip().endsWith("tag::" + tag)) {
+      String marker = line.replace("-->", "").strip();
+      if (marker.endsWith("tag::" + tag)) {
         inside = true;
-      } else if (line.strip().endsWith("end::" + tag)) {
+      } else if (marker.endsWith("end::" + tag)) {
         inside = false;
       } else if (inside) {
         lines.add(line);
