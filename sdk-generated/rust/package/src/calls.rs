@@ -222,7 +222,7 @@ fields are decoded from `preimage`.
     /// Check a contract against a queue's jobs.
     ///
     #[doc = r##"Validates the document, and then the queue's schedules and its queued and claimed jobs against the document. Changes nothing. Jobs
-are checked from the oldest to the newest, for at most 10 seconds. Dead letters are exempt.
+are checked from the oldest to the newest, for at most 5 seconds. Dead letters are exempt.
 "##]
     ///
     /// `queue`: The name of the queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.

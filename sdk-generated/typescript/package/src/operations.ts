@@ -259,7 +259,7 @@ export class Operations {
      * Check a contract against a queue\'s jobs.
      *
      * Validates the document, and then the queue's schedules and its queued and claimed jobs against the document. Changes nothing. Jobs
-     * are checked from the oldest to the newest, for at most 10 seconds. Dead letters are exempt.
+     * are checked from the oldest to the newest, for at most 5 seconds. Dead letters are exempt.
      *
      *
      * If the response is lost, the request is retried automatically.

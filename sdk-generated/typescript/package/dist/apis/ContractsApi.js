@@ -42,7 +42,7 @@ export class ContractsApi extends runtime.BaseAPI {
         };
     }
     /**
-     * Validates the document, and then the queue\'s schedules and its queued and claimed jobs against the document. Changes nothing. Jobs are checked from the oldest to the newest, for at most 10 seconds. Dead letters are exempt.
+     * Validates the document, and then the queue\'s schedules and its queued and claimed jobs against the document. Changes nothing. Jobs are checked from the oldest to the newest, for at most 5 seconds. Dead letters are exempt.
      * Check a contract against a queue\'s jobs
      */
     async checkQueueContractRaw(requestParameters, initOverrides) {
@@ -51,7 +51,7 @@ export class ContractsApi extends runtime.BaseAPI {
         return new runtime.JSONApiResponse(response, (jsonValue) => ContractCheckFromJSON(jsonValue));
     }
     /**
-     * Validates the document, and then the queue\'s schedules and its queued and claimed jobs against the document. Changes nothing. Jobs are checked from the oldest to the newest, for at most 10 seconds. Dead letters are exempt.
+     * Validates the document, and then the queue\'s schedules and its queued and claimed jobs against the document. Changes nothing. Jobs are checked from the oldest to the newest, for at most 5 seconds. Dead letters are exempt.
      * Check a contract against a queue\'s jobs
      */
     async checkQueueContract(requestParameters, initOverrides) {

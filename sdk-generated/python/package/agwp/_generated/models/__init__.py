@@ -8,9 +8,10 @@ from typing import Annotated, Any, Dict, Iterator, List, Optional, Union
 
 from pydantic import Field, StrictBool, StrictBytes, StrictStr
 
+from agwp._errors import FieldError
 from agwp._message import Answer, Message, Page, every_item
 
 __all__ = [
-    "Annotated", "Answer", "Any", "Dict", "Enum", "Field", "Iterator", "List", "Message", "Optional", "Page", "StrictBool", "StrictBytes",
-    "StrictStr", "Union", "datetime", "every_item",
+    "Annotated", "Answer", "Any", "Dict", "Enum", "Field", "FieldError", "Iterator", "List", "Message", "Optional", "Page", "StrictBool",
+    "StrictBytes", "StrictStr", "Union", "datetime", "every_item",
 ]

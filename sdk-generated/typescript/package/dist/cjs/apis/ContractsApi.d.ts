@@ -46,12 +46,12 @@ export declare class ContractsApi extends runtime.BaseAPI {
      */
     checkQueueContractRequestOpts(requestParameters: CheckQueueContractOperationRequest): Promise<runtime.RequestOpts>;
     /**
-     * Validates the document, and then the queue\'s schedules and its queued and claimed jobs against the document. Changes nothing. Jobs are checked from the oldest to the newest, for at most 10 seconds. Dead letters are exempt.
+     * Validates the document, and then the queue\'s schedules and its queued and claimed jobs against the document. Changes nothing. Jobs are checked from the oldest to the newest, for at most 5 seconds. Dead letters are exempt.
      * Check a contract against a queue\'s jobs
      */
     checkQueueContractRaw(requestParameters: CheckQueueContractOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<ContractCheck>>;
     /**
-     * Validates the document, and then the queue\'s schedules and its queued and claimed jobs against the document. Changes nothing. Jobs are checked from the oldest to the newest, for at most 10 seconds. Dead letters are exempt.
+     * Validates the document, and then the queue\'s schedules and its queued and claimed jobs against the document. Changes nothing. Jobs are checked from the oldest to the newest, for at most 5 seconds. Dead letters are exempt.
      * Check a contract against a queue\'s jobs
      */
     checkQueueContract(requestParameters: CheckQueueContractOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<ContractCheck>;

@@ -46,10 +46,11 @@ final class Stage {
       if (request.isMissingNode()) {
         script.setUp("setQueueContract", "/v1/queues/" + script.name() + "/contract", NODES.objectNode().set("document", document()), null);
       }
-    } else if (ofJobs || ofJob || path.contains("{queue}") || request.path("properties").has("queues") || isListOf(operation, "/v1/jobs")
-        || isListOf(operation, "/v1/queues") || path.startsWith("/v1/job-")) {
-      prepareJobs(operation, ofJobs || ofJob && request.path("properties").has("worker"), uses);
-    }
+    } else
+      if (ofJobs || ofJob || path.contains("{queue}") || request.path("properties").has("queues") || isListOf(operation, "/v1/jobs")
+          || isListOf(operation, "/v1/queues") || path.startsWith("/v1/job-")) {
+            prepareJobs(operation, ofJobs || ofJob && request.path("properties").has("worker"), uses);
+          }
     if (path.contains("{job_change_id}")) {
       script.jobChange();
     } else if (path.startsWith("/v1/gates") && operation.method().equals("get")) {

@@ -20,7 +20,7 @@ final class Violations {
     NodePath location = error.getInstanceLocation();
     return switch (error.getKeyword()) {
       case "required", "dependentRequired", "additionalProperties", "unevaluatedProperties", "items", "unevaluatedItems" ->
-        location.append(argument(error, 0));
+          location.append(argument(error, 0));
       default -> location;
     };
   }

@@ -28,7 +28,7 @@ final class Wording {
     text.codePoints().limit(MAX_SHOWN_CHARS).forEach(codePoint -> {
       switch (Character.getType(codePoint)) {
         case Character.CONTROL, Character.FORMAT, Character.SURROGATE, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR ->
-          Character.toString(codePoint).chars().forEach(unit -> shown.append("\\u").append(HexFormat.of().toHexDigits((char) unit)));
+            Character.toString(codePoint).chars().forEach(unit -> shown.append("\\u").append(HexFormat.of().toHexDigits((char) unit)));
         default -> shown.appendCodePoint(codePoint);
       }
     });
