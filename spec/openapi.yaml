@@ -87,7 +87,7 @@ tags:
   - name: Logs
     description: The output of each attempt of a job.
   - name: Steps
-    description: The saved progress and the children of a job.
+    description: The saved progress, the children, the sleeps and the signals of a job.
   - name: Artifacts
     description: The files that a job produces, for people and for dependent jobs.
   - name: ReusableResults
@@ -1367,6 +1367,127 @@ paths:
           $ref: '#/components/responses/Forbidden'
         '404':
           $ref: '#/components/responses/NotFound'
+        default:
+          $ref: '#/components/responses/Problem'
+
+  /v1/jobs/{job_id}/steps/wait:
+    post:
+      operationId: waitInStep
+      tags: [Steps]
+      x-scopes: [work]
+      x-since: 2.0.0
+      x-repeat: {always: true}
+      x-of-holder: true
+      summary: Sleep, or wait for a signal
+      description: |
+        Saves a step with a wake time, and releases the claim until then without using an attempt. With `signal`, the job also wakes when
+        signalJob sends it a signal of the step's name, and the wake time is the timeout. The call is fenced like a heartbeat.
+
+        Only the first call for a name sets the wake time. A later call, as from a later attempt, returns the stored step, and releases the
+        claim again if the wait has not ended. Once `signal` of a step is `received` or `timed_out`, it never changes.
+      x-error-codes:
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `work` scope.
+        invalid_argument: A field is missing, malformed or out of range, or the job has another kind of step with this name.
+        not_found: The job does not exist, or the caller does not currently hold it.
+        payload_too_large: The job already has 1,000 steps.
+      parameters:
+        - $ref: '#/components/parameters/JobId'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/WaitInStepRequest'
+          application/x-protobuf:
+            schema:
+              $ref: '#/components/schemas/WaitInStepRequest'
+      responses:
+        '200':
+          description: The stored step.
+          headers:
+            X-Request-Id:
+              $ref: '#/components/headers/X-Request-Id'
+            Agwp-Ignored-Fields:
+              $ref: '#/components/headers/Agwp-Ignored-Fields'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SaveStepResponse'
+            application/x-protobuf:
+              schema:
+                $ref: '#/components/schemas/SaveStepResponse'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '413':
+          $ref: '#/components/responses/PayloadTooLarge'
+        default:
+          $ref: '#/components/responses/Problem'
+
+  /v1/signals:
+    post:
+      operationId: signalJob
+      tags: [Steps]
+      x-scopes: [enqueue]
+      x-since: 2.0.0
+      x-repeat: {with: request_id}
+      summary: Send a signal to a job
+      description: |
+        Stores a named value with an unfinished job, and wakes the job if it waits for that name. A signal that arrives before the job waits
+        is kept. Specify the job by `job_id`, or by `queue` and `unique_key`.
+
+        A job receives each name once. Sending the same name and value again returns the stored signal. A job can have 100 signals, with
+        1 MiB of values.
+      x-error-codes:
+        unauthenticated: The credential is invalid, or a required credential is missing.
+        permission_denied: The credential lacks the `enqueue` scope or access to `queue`.
+        invalid_argument: A field is missing, malformed or out of range, or the job has a step of this name that is not a wait for a signal.
+        not_found: The job does not exist, or no unfinished job of the queue has the unique key.
+        already_exists: The job has a signal of this name with another value, or `request_id` was used for another signal.
+        failed_precondition: The job has finished (`job_ended` or `job_cancelled`), or its wait for this signal has timed out (`signal_timed_out`).
+        payload_too_large: The value exceeds 64 KiB, or the job would exceed a limit on its signals.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/SignalJobRequest'
+          application/x-protobuf:
+            schema:
+              $ref: '#/components/schemas/SignalJobRequest'
+      responses:
+        '200':
+          description: The stored signal, which an earlier call may have sent.
+          headers:
+            X-Request-Id:
+              $ref: '#/components/headers/X-Request-Id'
+            Agwp-Ignored-Fields:
+              $ref: '#/components/headers/Agwp-Ignored-Fields'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Signal'
+            application/x-protobuf:
+              schema:
+                $ref: '#/components/schemas/Signal'
+        '400':
+          $ref: '#/components/responses/BadRequest'
+        '401':
+          $ref: '#/components/responses/Unauthorized'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '413':
+          $ref: '#/components/responses/PayloadTooLarge'
         default:
           $ref: '#/components/responses/Problem'
 
@@ -4576,10 +4697,11 @@ components:
             `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's
             `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `halted` that
             an earlier job halts it, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached
-            that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
-          x-extensible-enum: [run_at, paused, concurrency_limit, concurrency_key, rate_limit, after, sequence, children, rate_limit_per_key, halted]
+            that limit. `sleep` and `signal` mean that the step `waiting_step` waits until `run_at`, or for its signal.
+            Returned only by getJob, and absent if the job is claimable. Later releases may add values.
+          x-extensible-enum: [run_at, paused, concurrency_limit, concurrency_key, rate_limit, after, sequence, children, rate_limit_per_key, halted, sleep, signal]
           x-protobuf-enum-name: JobWait
-          x-protobuf-enum: {run_at: 1, paused: 2, concurrency_limit: 3, concurrency_key: 4, rate_limit: 5, after: 6, sequence: 7, children: 8, rate_limit_per_key: 9, halted: 10}
+          x-protobuf-enum: {run_at: 1, paused: 2, concurrency_limit: 3, concurrency_key: 4, rate_limit: 5, after: 6, sequence: 7, children: 8, rate_limit_per_key: 9, halted: 10, sleep: 11, signal: 12}
           x-protobuf-index: 27
           x-since: 1.7.0
         traceparent:
@@ -4760,6 +4882,19 @@ components:
             True while this dead or failed job halts its sequence, and absent otherwise. Returned only by getJob. End the halt with retryJob,
             rerunJob or skipJob.
           x-protobuf-index: 54
+          x-since: 2.0.0
+        waiting_step:
+          type: string
+          description: The name of the step, and of its signal, if `waiting_for` is `sleep` or `signal`. Returned only by getJob.
+          x-protobuf-index: 55
+          x-since: 2.0.0
+        scheduled_for:
+          type: string
+          format: date-time
+          description: |
+            The time for which a schedule enqueued the job, or the time of the call to runSchedule. Retries and reruns keep it. Absent if no
+            schedule enqueued the job.
+          x-protobuf-index: 56
           x-since: 2.0.0
       example:
         job_id: 019aeb3c-5a40-7c3e-9f0b-2f6b8f1d3c55
@@ -5614,6 +5749,27 @@ components:
           description: When this revision was saved.
           x-protobuf-index: 8
           x-since: 1.10.0
+        wake_at:
+          type: string
+          format: date-time
+          description: When a sleep ends, or a wait for a signal times out. Present only in a step that waitInStep saved.
+          x-protobuf-index: 9
+          x-since: 2.0.0
+        signal:
+          type: string
+          description: |
+            The state of a wait for a signal, and absent in other steps. If it is `received`, `value` is the signal's value. A wait stays `waiting`
+            after `wake_at` until its handler resumes. Later releases may add values.
+          x-extensible-enum: [waiting, received, timed_out]
+          x-protobuf-enum-name: SignalState
+          x-protobuf-enum: {waiting: 1, received: 2, timed_out: 3}
+          x-protobuf-index: 10
+          x-since: 2.0.0
+        signalled_by:
+          type: string
+          description: The principal that sent the signal, if `signal` is `received`.
+          x-protobuf-index: 11
+          x-since: 2.0.0
       example:
         name: export
         revision: 0
@@ -5714,7 +5870,7 @@ components:
           x-since: 1.10.0
         waiting:
           type: boolean
-          description: True if the claim has been released to wait for the children. The worker must stop the attempt and report nothing.
+          description: True if the claim has been released to wait. The worker must stop the attempt and report nothing.
           x-protobuf-index: 2
           x-since: 1.10.0
       example:
@@ -5727,6 +5883,162 @@ components:
           attempts: 1
           holder: local|w1
           saved_at: '2026-12-01T10:00:05.000Z'
+
+    WaitInStepRequest:
+      type: object
+      description: A holder's request to sleep, or to wait for a signal. Set exactly one of `duration_milliseconds` and `until`.
+      required: [worker, fencing_token, name]
+      properties:
+        worker:
+          type: string
+          minLength: 1
+          maxLength: 128
+          pattern: '^[A-Za-z0-9._:/@-]+$'
+          description: |
+            The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+          x-protobuf-index: 1
+          x-since: 2.0.0
+        fencing_token:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 4294967295
+          x-protobuf-data-type: uint64
+          description: |
+            The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current,
+            the call returns `not_found` and changes nothing. A decimal string is also accepted.
+          x-protobuf-index: 2
+          x-since: 2.0.0
+        name:
+          type: string
+          minLength: 1
+          maxLength: 128
+          pattern: '^[A-Za-z0-9._:/@-]+$'
+          description: |
+            The name of the step, unique within the job: 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+          x-protobuf-index: 3
+          x-since: 2.0.0
+        duration_milliseconds:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 315360000000
+          x-protobuf-data-type: uint64
+          description: How long to wait, by the database's clock, 0 to 315360000000 milliseconds (3,650 days).
+          x-protobuf-index: 4
+          x-since: 2.0.0
+        until:
+          type: string
+          format: date-time
+          description: When to wake, at most 3,650 days from now. A time in the past ends the wait immediately.
+          x-protobuf-index: 5
+          x-since: 2.0.0
+        signal:
+          type: boolean
+          description: True waits for a signal with the step's name, and makes the wake time a timeout. Defaults to false.
+          x-server-default: false
+          x-protobuf-index: 6
+          x-since: 2.0.0
+      example:
+        worker: w1
+        fencing_token: 1
+        name: payment
+        duration_milliseconds: 86400000
+        signal: true
+
+    SignalJobRequest:
+      type: object
+      description: A signal for a job. Set either `job_id`, or `queue` and `unique_key`.
+      required: [name]
+      properties:
+        job_id:
+          type: string
+          minLength: 1
+          maxLength: 64
+          pattern: '^[A-Za-z0-9_-]+$'
+          description: The ID of the job, 1 to 64 characters.
+          x-protobuf-index: 1
+          x-since: 2.0.0
+        queue:
+          type: string
+          minLength: 1
+          maxLength: 128
+          pattern: '^[A-Za-z0-9._:-]+$'
+          description: 'The queue of the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.'
+          x-protobuf-index: 2
+          x-since: 2.0.0
+        unique_key:
+          type: string
+          minLength: 1
+          maxLength: 256
+          description: The unique key of an unfinished job in `queue`, 1 to 256 characters.
+          x-protobuf-index: 3
+          x-since: 2.0.0
+        name:
+          type: string
+          minLength: 1
+          maxLength: 128
+          pattern: '^[A-Za-z0-9._:/@-]+$'
+          description: 'The name of the signal, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.'
+          x-protobuf-index: 4
+          x-since: 2.0.0
+        value:
+          type: object
+          additionalProperties: true
+          x-protobuf-data-type: bytes
+          description: |
+            A JSON object of up to 64 KiB, which the handler receives as it is. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+            An omitted value is stored as an empty object.
+          x-protobuf-index: 5
+          x-since: 2.0.0
+        request_id:
+          type: string
+          minLength: 1
+          maxLength: 128
+          pattern: '^[A-Za-z0-9._:-]+$'
+          description: |
+            An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. A retry by the same principal returns the stored signal, even if the
+            job has finished and another job has its unique key. The key is kept as long as the job.
+          x-made-by-client: true
+          x-protobuf-index: 6
+          x-since: 2.0.0
+      example:
+        job_id: 019aeb3c-5a40-7c3e-9f0b-2f6b8f1d3c55
+        name: payment
+        value: {receipt: r-77}
+
+    Signal:
+      type: object
+      additionalProperties: true
+      description: A signal that was sent to a job. The step that receives the signal has its value.
+      required: [job_id, name, principal, sent_at]
+      properties:
+        job_id:
+          type: string
+          description: The ID of the job.
+          x-protobuf-index: 1
+          x-since: 2.0.0
+        name:
+          type: string
+          description: The name of the signal.
+          x-protobuf-index: 2
+          x-since: 2.0.0
+        principal:
+          type: string
+          description: The principal that sent the signal.
+          x-protobuf-index: 3
+          x-since: 2.0.0
+        sent_at:
+          type: string
+          format: date-time
+          description: When the signal was stored.
+          x-protobuf-index: 4
+          x-since: 2.0.0
+      example:
+        job_id: 019aeb3c-5a40-7c3e-9f0b-2f6b8f1d3c55
+        name: payment
+        principal: local
+        sent_at: '2026-12-01T10:00:05.000Z'
 
     FindStepRequest:
       type: object
@@ -5828,6 +6140,13 @@ components:
           description: Pass this value as `page_token` to get the next page. Absent on the last page.
           x-protobuf-index: 2
           x-since: 1.10.0
+        pending_signals:
+          type: array
+          description: The signals that no step has received yet, oldest first. Present only on the first page, if there are any.
+          items:
+            $ref: '#/components/schemas/Signal'
+          x-protobuf-index: 3
+          x-since: 2.0.0
       example:
         steps:
           - name: export
@@ -9075,7 +9394,8 @@ components:
             granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried),
             `integration_refused`, `database_restored`, `jobs_removed`, `records_removed` (attestations, leases,
             integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs),
-            `job_moved`, `webhook_updated`, `webhook_removed`, `job_step_saved`, `job_skipped`, `contract_updated` and `contract_removed`.
+            `job_moved`, `webhook_updated`, `webhook_removed`, `job_step_saved`, `job_skipped`, `contract_updated`, `contract_removed` and
+            `job_signalled`.
             Later releases may add values. If the server does not recognize the event's format, only `seq`, `preimage` and the hashes
             are present.
           x-protobuf-index: 2
@@ -9859,6 +10179,7 @@ components:
             For sequences: `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry).
             For queues with a contract: `contract_violation` (a payload, a result or a job type does not fit the contract) and
             `stale_revision` (the contract has changed since the caller read it).
+            For signals: `signal_timed_out` (the job's wait for this signal has timed out).
           x-extensible-enum:
             - unknown_job
             - not_holder
@@ -9881,6 +10202,7 @@ components:
             - superseded
             - contract_violation
             - stale_revision
+            - signal_timed_out
           x-since: 1.2.0
       example:
         type: urn:agwp:problem:invalid_argument

@@ -58,7 +58,7 @@ type Job struct {
 	AttestationKeyId *string `json:"attestation_key_id,omitempty"`
 	// Jobs in the queue that share this key are claimed one at a time, or up to the queue's per-key limit.
 	ConcurrencyKey *string `json:"concurrency_key,omitempty"`
-	// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `halted` that an earlier job halts it, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
+	// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `halted` that an earlier job halts it, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. `sleep` and `signal` mean that the step `waiting_step` waits until `run_at`, or for its signal. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
 	WaitingFor *string `json:"waiting_for,omitempty"`
 	// The trace in which the job was enqueued, in W3C Trace Context `traceparent` format. A worker that continues this trace appears in the same trace as the producer.
 	Traceparent *string `json:"traceparent,omitempty"`
@@ -114,6 +114,10 @@ type Job struct {
 	HaltOnFailure *bool `json:"halt_on_failure,omitempty"`
 	// True while this dead or failed job halts its sequence, and absent otherwise. Returned only by getJob. End the halt with retryJob, rerunJob or skipJob.
 	HaltsSequence *bool `json:"halts_sequence,omitempty"`
+	// The name of the step, and of its signal, if `waiting_for` is `sleep` or `signal`. Returned only by getJob.
+	WaitingStep *string `json:"waiting_step,omitempty"`
+	// The time for which a schedule enqueued the job, or the time of the call to runSchedule. Retries and reruns keep it. Absent if no schedule enqueued the job.
+	ScheduledFor *time.Time `json:"scheduled_for,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -175,6 +179,8 @@ func (m Job) plain() any {
 		Type                 *string    `json:"type,omitempty"`
 		HaltOnFailure        *bool      `json:"halt_on_failure,omitempty"`
 		HaltsSequence        *bool      `json:"halts_sequence,omitempty"`
+		WaitingStep          *string    `json:"waiting_step,omitempty"`
+		ScheduledFor         *time.Time `json:"scheduled_for,omitempty"`
 		Payload              *Object    `json:"payload,omitempty"`
 		Result               *Object    `json:"result,omitempty"`
 	}{
@@ -232,6 +238,8 @@ func (m Job) plain() any {
 		Type:                 m.Type,
 		HaltOnFailure:        m.HaltOnFailure,
 		HaltsSequence:        m.HaltsSequence,
+		WaitingStep:          m.WaitingStep,
+		ScheduledFor:         m.ScheduledFor,
 	}
 }
 
@@ -247,5 +255,6 @@ func (m Job) toSend() Job {
 	m.Labels = eachToSend(m.Labels)
 	m.After = eachToSend(m.After)
 	m.StartBy = optionalToSend(m.StartBy)
+	m.ScheduledFor = optionalToSend(m.ScheduledFor)
 	return m
 }

@@ -8,6 +8,8 @@ type ListJobStepsResponse struct {
 	Steps []Step `json:"steps"`
 	// Pass this value as `page_token` to get the next page. Absent on the last page.
 	NextPageToken *string `json:"next_page_token,omitempty"`
+	// The signals that no step has received yet, oldest first. Present only on the first page, if there are any.
+	PendingSignals []Signal `json:"pending_signals,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -17,15 +19,18 @@ func (m ListJobStepsResponse) MarshalJSON() ([]byte, error) {
 
 func (m ListJobStepsResponse) plain() any {
 	return struct {
-		Steps         []any   `json:"steps"`
-		NextPageToken *string `json:"next_page_token,omitempty"`
+		Steps          []any   `json:"steps"`
+		NextPageToken  *string `json:"next_page_token,omitempty"`
+		PendingSignals []any   `json:"pending_signals,omitempty"`
 	}{
-		Steps:         eachPlain(m.Steps),
-		NextPageToken: m.NextPageToken,
+		Steps:          eachPlain(m.Steps),
+		NextPageToken:  m.NextPageToken,
+		PendingSignals: eachPlain(m.PendingSignals),
 	}
 }
 
 func (m ListJobStepsResponse) toSend() ListJobStepsResponse {
 	m.Steps = eachToSend(m.Steps)
+	m.PendingSignals = eachToSend(m.PendingSignals)
 	return m
 }

@@ -6,7 +6,7 @@ package agwp
 type SaveStepResponse struct {
 	// The stored step, which an earlier call may have saved.
 	Step Step `json:"step"`
-	// True if the claim has been released to wait for the children. The worker must stop the attempt and report nothing.
+	// True if the claim has been released to wait. The worker must stop the attempt and report nothing.
 	Waiting bool `json:"waiting"`
 }
 

@@ -22,6 +22,12 @@ type Step struct {
 	Holder string `json:"holder"`
 	// When this revision was saved.
 	SavedAt time.Time `json:"saved_at"`
+	// When a sleep ends, or a wait for a signal times out. Present only in a step that waitInStep saved.
+	WakeAt *time.Time `json:"wake_at,omitempty"`
+	// The state of a wait for a signal, and absent in other steps. If it is `received`, `value` is the signal's value. A wait stays `waiting` after `wake_at` until its handler resumes. Later releases may add values.
+	Signal *string `json:"signal,omitempty"`
+	// The principal that sent the signal, if `signal` is `received`.
+	SignalledBy *string `json:"signalled_by,omitempty"`
 }
 
 // MarshalJSON omits unset fields, but keeps an explicitly empty object.
@@ -31,28 +37,35 @@ func (m Step) MarshalJSON() ([]byte, error) {
 
 func (m Step) plain() any {
 	return struct {
-		Name     string    `json:"name"`
-		Revision int32     `json:"revision"`
-		Children []any     `json:"children,omitempty"`
-		Wait     bool      `json:"wait"`
-		Attempts uint64    `json:"attempts"`
-		Holder   string    `json:"holder"`
-		SavedAt  time.Time `json:"saved_at"`
-		Value    *Object   `json:"value,omitempty"`
+		Name        string     `json:"name"`
+		Revision    int32      `json:"revision"`
+		Children    []any      `json:"children,omitempty"`
+		Wait        bool       `json:"wait"`
+		Attempts    uint64     `json:"attempts"`
+		Holder      string     `json:"holder"`
+		SavedAt     time.Time  `json:"saved_at"`
+		WakeAt      *time.Time `json:"wake_at,omitempty"`
+		Signal      *string    `json:"signal,omitempty"`
+		SignalledBy *string    `json:"signalled_by,omitempty"`
+		Value       *Object    `json:"value,omitempty"`
 	}{
-		Name:     m.Name,
-		Revision: m.Revision,
-		Value:    given(m.Value),
-		Children: eachPlain(m.Children),
-		Wait:     m.Wait,
-		Attempts: m.Attempts,
-		Holder:   m.Holder,
-		SavedAt:  m.SavedAt,
+		Name:        m.Name,
+		Revision:    m.Revision,
+		Value:       given(m.Value),
+		Children:    eachPlain(m.Children),
+		Wait:        m.Wait,
+		Attempts:    m.Attempts,
+		Holder:      m.Holder,
+		SavedAt:     m.SavedAt,
+		WakeAt:      m.WakeAt,
+		Signal:      m.Signal,
+		SignalledBy: m.SignalledBy,
 	}
 }
 
 func (m Step) toSend() Step {
 	m.Children = eachToSend(m.Children)
 	m.SavedAt = toSend(m.SavedAt)
+	m.WakeAt = optionalToSend(m.WakeAt)
 	return m
 }

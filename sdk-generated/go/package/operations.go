@@ -2130,6 +2130,68 @@ func (c *Client) SaveStep(ctx context.Context, jobId string, request SaveStepReq
 }
 
 /*
+SignalJob: Send a signal to a job.
+
+Stores a named value with an unfinished job, and wakes the job if it waits for that name. A signal that arrives before the job waits
+is kept. Specify the job by `job_id`, or by `queue` and `unique_key`.
+
+A job receives each name once. Sending the same name and value again returns the stored signal. A job can have 100 signals, with
+1 MiB of values.
+
+If the response is lost, the request is retried only if it sets request_id.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `enqueue` scope or access to `queue`.
+  - invalid_argument: A field is missing, malformed or out of range, or the job has a step of this name that is not a wait for a signal.
+  - not_found: The job does not exist, or no unfinished job of the queue has the unique key.
+  - already_exists: The job has a signal of this name with another value, or `request_id` was used for another signal.
+  - failed_precondition: The job has finished (`job_ended` or `job_cancelled`), or its wait for this signal has timed out (`signal_timed_out`).
+  - payload_too_large: The value exceeds 64 KiB, or the job would exceed a limit on its signals.
+*/
+func (c *Client) SignalJob(ctx context.Context, request SignalJobRequest) (*Signal, error) {
+	return call[Signal](ctx, c.transport, operation{
+		id:         "signalJob",
+		method:     http.MethodPost,
+		path:       pathOf("/v1/signals"),
+		body:       request.toSend(),
+		repeatWith: "request_id",
+	})
+}
+
+/*
+WaitInStep: Sleep, or wait for a signal.
+
+Saves a step with a wake time, and releases the claim until then without using an attempt. With `signal`, the job also wakes when
+signalJob sends it a signal of the step's name, and the wake time is the timeout. The call is fenced like a heartbeat.
+
+Only the first call for a name sets the wake time. A later call, as from a later attempt, returns the stored step, and releases the
+claim again if the wait has not ended. Once `signal` of a step is `received` or `timed_out`, it never changes.
+
+jobId: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+
+If the response is lost, the request is retried automatically.
+A [LostClaimError] means that the caller does not hold the job.
+After a [NoAnswerError], the request may have taken effect. A rejected request returns an [Error] with a code common to all operations
+or one of these:
+  - unauthenticated: The credential is invalid, or a required credential is missing.
+  - permission_denied: The credential lacks the `work` scope.
+  - invalid_argument: A field is missing, malformed or out of range, or the job has another kind of step with this name.
+  - not_found: The job does not exist, or the caller does not currently hold it.
+  - payload_too_large: The job already has 1,000 steps.
+*/
+func (c *Client) WaitInStep(ctx context.Context, jobId string, request WaitInStepRequest) (*SaveStepResponse, error) {
+	return call[SaveStepResponse](ctx, c.transport, operation{
+		id:           "waitInStep",
+		method:       http.MethodPost,
+		path:         pathOf("/v1/jobs/{job_id}/steps/wait", jobId),
+		body:         request.toSend(),
+		repeatAlways: true,
+		ofHolder:     true,
+	})
+}
+
+/*
 GetWebhook: Get a webhook.
 
 Returns the webhook with its delivery position and last delivery error.

@@ -331,6 +331,14 @@ pub(crate) async fn call(client: &Client, order: &Order) -> Told {
             let call = client.save_step(order.in_path(1), order.request()?);
             json(&call.await?)
         }
+        "signalJob" => {
+            let call = client.signal_job(order.request()?);
+            json(&call.await?)
+        }
+        "waitInStep" => {
+            let call = client.wait_in_step(order.in_path(1), order.request()?);
+            json(&call.await?)
+        }
         "getWebhook" => {
             let call = client.get_webhook(order.in_path(1));
             json(&call.await?)

@@ -1595,6 +1595,66 @@ the value. A job can have 1,000 steps, 1 MiB of values and 25,000 children.
         )
     }
 
+    /// Send a signal to a job.
+    ///
+    #[doc = r##"Stores a named value with an unfinished job, and wakes the job if it waits for that name. A signal that arrives before the job waits
+is kept. Specify the job by `job_id`, or by `queue` and `unique_key`.
+
+A job receives each name once. Sending the same name and value again returns the stored signal. A job can have 100 signals, with
+1 MiB of values.
+"##]
+    ///
+    /// If the response is lost, the request is retried only if it sets `request_id`.
+    ///
+    /// # Errors
+    ///
+    /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
+    /// or one of these:
+    ///
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `enqueue` scope or access to `queue`."##]
+    #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range, or the job has a step of this name that is not a wait for a signal."##]
+    #[doc = r##"- `not_found`: The job does not exist, or no unfinished job of the queue has the unique key."##]
+    #[doc = r##"- `already_exists`: The job has a signal of this name with another value, or `request_id` was used for another signal."##]
+    #[doc = r##"- `failed_precondition`: The job has finished (`job_ended` or `job_cancelled`), or its wait for this signal has timed out (`signal_timed_out`)."##]
+    #[doc = r##"- `payload_too_large`: The value exceeds 64 KiB, or the job would exceed a limit on its signals."##]
+    pub fn signal_job(&self, request: SignalJobRequest) -> SignalJob {
+        SignalJob(Call::new(self, "signalJob", Method::POST, "/v1/signals", &[]).repeat(Repeat::With("request_id")).body(request))
+    }
+
+    /// Sleep, or wait for a signal.
+    ///
+    #[doc = r##"Saves a step with a wake time, and releases the claim until then without using an attempt. With `signal`, the job also wakes when
+signalJob sends it a signal of the step's name, and the wake time is the timeout. The call is fenced like a heartbeat.
+
+Only the first call for a name sets the wake time. A later call, as from a later attempt, returns the stored step, and releases the
+claim again if the wait has not ended. Once `signal` of a step is `received` or `timed_out`, it never changes.
+"##]
+    ///
+    /// `job_id`: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+    ///
+    /// If the response is lost, the request is retried automatically.
+    ///
+    /// # Errors
+    ///
+    /// [`Error::LostClaim`] means that the caller does not hold the job.
+    /// After [`Error::NoAnswer`], the request may have taken effect. A rejected request has a [code](Error::code) common to all operations
+    /// or one of these:
+    ///
+    #[doc = r##"- `unauthenticated`: The credential is invalid, or a required credential is missing."##]
+    #[doc = r##"- `permission_denied`: The credential lacks the `work` scope."##]
+    #[doc = r##"- `invalid_argument`: A field is missing, malformed or out of range, or the job has another kind of step with this name."##]
+    #[doc = r##"- `not_found`: The job does not exist, or the caller does not currently hold it."##]
+    #[doc = r##"- `payload_too_large`: The job already has 1,000 steps."##]
+    pub fn wait_in_step(&self, job_id: impl AsRef<str>, request: WaitInStepRequest) -> WaitInStep {
+        WaitInStep(
+            Call::new(self, "waitInStep", Method::POST, "/v1/jobs/{job_id}/steps/wait", &[job_id.as_ref()])
+                .repeat(Repeat::Always)
+                .of_holder()
+                .body(request),
+        )
+    }
+
     /// Get a webhook.
     ///
     #[doc = r##"Returns the webhook with its delivery position and last delivery error."##]
@@ -3828,6 +3888,58 @@ impl SaveStep {
 }
 
 impl IntoFuture for SaveStep {
+    type Output = Result<SaveStepResponse, Error>;
+    type IntoFuture = Answer<SaveStepResponse>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        self.0.json()
+    }
+}
+
+/// The call that [`Client::signal_job`] returns. It resolves to [`Signal`].
+#[derive(Clone, Debug)]
+#[must_use = "a call is sent only when it is awaited"]
+pub struct SignalJob(Call);
+
+impl SignalJob {
+    /// Overrides [`ClientBuilder::timeout`](crate::ClientBuilder::timeout) for this call.
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self(self.0.timeout(timeout))
+    }
+
+    /// Overrides [`ClientBuilder::tries_max`](crate::ClientBuilder::tries_max) for this call.
+    pub fn tries_max(self, tries: u32) -> Self {
+        Self(self.0.tries_max(tries))
+    }
+}
+
+impl IntoFuture for SignalJob {
+    type Output = Result<Signal, Error>;
+    type IntoFuture = Answer<Signal>;
+
+    fn into_future(self) -> Self::IntoFuture {
+        self.0.json()
+    }
+}
+
+/// The call that [`Client::wait_in_step`] returns. It resolves to [`SaveStepResponse`].
+#[derive(Clone, Debug)]
+#[must_use = "a call is sent only when it is awaited"]
+pub struct WaitInStep(Call);
+
+impl WaitInStep {
+    /// Overrides [`ClientBuilder::timeout`](crate::ClientBuilder::timeout) for this call.
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self(self.0.timeout(timeout))
+    }
+
+    /// Overrides [`ClientBuilder::tries_max`](crate::ClientBuilder::tries_max) for this call.
+    pub fn tries_max(self, tries: u32) -> Self {
+        Self(self.0.tries_max(tries))
+    }
+}
+
+impl IntoFuture for WaitInStep {
     type Output = Result<SaveStepResponse, Error>;
     type IntoFuture = Answer<SaveStepResponse>;
 

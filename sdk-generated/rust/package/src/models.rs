@@ -346,7 +346,7 @@ pub struct AuditEvent {
     /// The position of the event in the log, 1 to 9007199254740991, with no gaps.
     #[serde(rename = "seq")]
     pub seq: u64,
-    /// The event kind: `job_enqueued`, `job_claimed`, `job_heartbeat`, `job_completed`, `job_failed`, `job_released`, `job_cancelled`, `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added`, `key_revoked`, `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried), `integration_refused`, `database_restored`, `jobs_removed`, `records_removed` (attestations, leases, integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs), `job_moved`, `webhook_updated`, `webhook_removed`, `job_step_saved`, `job_skipped`, `contract_updated` and `contract_removed`. Later releases may add values. If the server does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
+    /// The event kind: `job_enqueued`, `job_claimed`, `job_heartbeat`, `job_completed`, `job_failed`, `job_released`, `job_cancelled`, `job_retried`, `job_lease_expired`, `completion_refused`, `queue_updated`, `token_created`, `token_revoked`, `key_added`, `key_revoked`, `lease_acquired`, `lease_renewed`, `lease_released`, `lease_expired` (an overlapping lease was granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried), `integration_refused`, `database_restored`, `jobs_removed`, `records_removed` (attestations, leases, integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs), `job_moved`, `webhook_updated`, `webhook_removed`, `job_step_saved`, `job_skipped`, `contract_updated`, `contract_removed` and `job_signalled`. Later releases may add values. If the server does not recognize the event's format, only `seq`, `preimage` and the hashes are present.
     #[serde(rename = "kind", default, skip_serializing_if = "Option::is_none")]
     pub kind: Option<String>,
     /// When the change was made, by the database clock. Concurrent changes can appear in either order.
@@ -2349,7 +2349,7 @@ pub struct Job {
     /// Jobs in the queue that share this key are claimed one at a time, or up to the queue's per-key limit.
     #[serde(rename = "concurrency_key", default, skip_serializing_if = "Option::is_none")]
     pub concurrency_key: Option<String>,
-    /// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `halted` that an earlier job halts it, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
+    /// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `halted` that an earlier job halts it, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. `sleep` and `signal` mean that the step `waiting_step` waits until `run_at`, or for its signal. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
     #[serde(rename = "waiting_for", default, skip_serializing_if = "Option::is_none")]
     pub waiting_for: Option<JobWait>,
     /// The trace in which the job was enqueued, in W3C Trace Context `traceparent` format. A worker that continues this trace appears in the same trace as the producer.
@@ -2433,6 +2433,12 @@ pub struct Job {
     /// True while this dead or failed job halts its sequence, and absent otherwise. Returned only by getJob. End the halt with retryJob, rerunJob or skipJob.
     #[serde(rename = "halts_sequence", default, skip_serializing_if = "Option::is_none")]
     pub halts_sequence: Option<bool>,
+    /// The name of the step, and of its signal, if `waiting_for` is `sleep` or `signal`. Returned only by getJob.
+    #[serde(rename = "waiting_step", default, skip_serializing_if = "Option::is_none")]
+    pub waiting_step: Option<String>,
+    /// The time for which a schedule enqueued the job, or the time of the call to runSchedule. Retries and reruns keep it. Absent if no schedule enqueued the job.
+    #[serde(rename = "scheduled_for", default, skip_serializing_if = "Option::is_none")]
+    pub scheduled_for: Option<Timestamp>,
     /// Fields from a newer server that this SDK does not know.
     #[serde(flatten)]
     pub unknown_fields: serde_json::Map<String, serde_json::Value>,
@@ -2831,6 +2837,9 @@ pub struct ListJobStepsResponse {
     /// Pass this value as `page_token` to get the next page. Absent on the last page.
     #[serde(rename = "next_page_token", default, skip_serializing_if = "Option::is_none")]
     pub next_page_token: Option<String>,
+    /// The signals that no step has received yet, oldest first. Present only on the first page, if there are any.
+    #[serde(rename = "pending_signals", default, skip_serializing_if = "Option::is_none")]
+    pub pending_signals: Option<Vec<Signal>>,
     /// Fields from a newer server that this SDK does not know.
     #[serde(flatten)]
     pub unknown_fields: serde_json::Map<String, serde_json::Value>,
@@ -3001,7 +3010,7 @@ pub struct Problem {
     /// The invalid fields, if any. Limited to the first 5,000.
     #[serde(rename = "errors", default, skip_serializing_if = "Option::is_none")]
     pub errors: Option<Vec<FieldError>>,
-    /// The machine-readable cause. Absent if none of the following values applies. An error never reveals the current fencing token. Later releases may add values.  For jobs: `unknown_job` (no job has this ID), `not_holder` (the caller does not currently hold the job), `stale_fencing_token` (a later claim under the caller's name holds the job), `fencing_token_required` (a required token is missing), `job_ended` (the job is `succeeded` or `dead`) and `job_cancelled`.  For completions by the holder: `attestation_required` (a required in-toto Statement is missing), `attestation_unsigned` (the queue requires a signature), `attestation_invalid` (no signature verifies with the caller's keys) and `attestation_mismatch` (a Statement names another subject, job, attempt or principal, or its result contradicts the outcome).  For file leases and integrations: `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call is waiting for one), `not_holder` (no lease of the caller covers the path), `stale_fencing_token` (the token does not match the lease, or an overlapping lease has since been granted), `lease_released`, `lease_expired`, `unknown_integration` and `stale_base` (the path has changed since `base`, or `base` is not an integration in the repository).  For any of these records: `removed` (the record was not found and is old enough for retention to have deleted it). For any call: `slow_body` (the request body timed out; nothing was applied, so the request can be retried unchanged). For sequences: `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry). For queues with a contract: `contract_violation` (a payload, a result or a job type does not fit the contract) and `stale_revision` (the contract has changed since the caller read it).
+    /// The machine-readable cause. Absent if none of the following values applies. An error never reveals the current fencing token. Later releases may add values.  For jobs: `unknown_job` (no job has this ID), `not_holder` (the caller does not currently hold the job), `stale_fencing_token` (a later claim under the caller's name holds the job), `fencing_token_required` (a required token is missing), `job_ended` (the job is `succeeded` or `dead`) and `job_cancelled`.  For completions by the holder: `attestation_required` (a required in-toto Statement is missing), `attestation_unsigned` (the queue requires a signature), `attestation_invalid` (no signature verifies with the caller's keys) and `attestation_mismatch` (a Statement names another subject, job, attempt or principal, or its result contradicts the outcome).  For file leases and integrations: `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call is waiting for one), `not_holder` (no lease of the caller covers the path), `stale_fencing_token` (the token does not match the lease, or an overlapping lease has since been granted), `lease_released`, `lease_expired`, `unknown_integration` and `stale_base` (the path has changed since `base`, or `base` is not an integration in the repository).  For any of these records: `removed` (the record was not found and is old enough for retention to have deleted it). For any call: `slow_body` (the request body timed out; nothing was applied, so the request can be retried unchanged). For sequences: `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry). For queues with a contract: `contract_violation` (a payload, a result or a job type does not fit the contract) and `stale_revision` (the contract has changed since the caller read it). For signals: `signal_timed_out` (the job's wait for this signal has timed out).
     #[serde(rename = "reason", default, skip_serializing_if = "Option::is_none")]
     pub reason: Option<Reason>,
     /// Fields from a newer server that this SDK does not know.
@@ -3507,7 +3516,7 @@ pub struct SaveStepResponse {
     /// The stored step, which an earlier call may have saved.
     #[serde(rename = "step")]
     pub step: Step,
-    /// True if the claim has been released to wait for the children. The worker must stop the attempt and report nothing.
+    /// True if the claim has been released to wait. The worker must stop the attempt and report nothing.
     #[serde(rename = "waiting")]
     pub waiting: bool,
     /// Fields from a newer server that this SDK does not know.
@@ -3668,6 +3677,105 @@ impl Message for SetQueueContractRequest {
     fn name_calls(&mut self) {}
 }
 
+/// A signal that was sent to a job. The step that receives the signal has its value.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Signal {
+    /// The ID of the job.
+    #[serde(rename = "job_id")]
+    pub job_id: String,
+    /// The name of the signal.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// The principal that sent the signal.
+    #[serde(rename = "principal")]
+    pub principal: String,
+    /// When the signal was stored.
+    #[serde(rename = "sent_at")]
+    pub sent_at: Timestamp,
+    /// Fields from a newer server that this SDK does not know.
+    #[serde(flatten)]
+    pub unknown_fields: serde_json::Map<String, serde_json::Value>,
+}
+
+impl Message for Signal {
+    fn name_calls(&mut self) {}
+}
+
+/// A signal for a job. Set either `job_id`, or `queue` and `unique_key`.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct SignalJobRequest {
+    /// The ID of the job, 1 to 64 characters.
+    #[serde(rename = "job_id", default, skip_serializing_if = "Option::is_none")]
+    pub job_id: Option<String>,
+    /// The queue of the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+    #[serde(rename = "queue", default, skip_serializing_if = "Option::is_none")]
+    pub queue: Option<String>,
+    /// The unique key of an unfinished job in `queue`, 1 to 256 characters.
+    #[serde(rename = "unique_key", default, skip_serializing_if = "Option::is_none")]
+    pub unique_key: Option<String>,
+    /// The name of the signal, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// A JSON object of up to 64 KiB, which the handler receives as it is. In Protobuf, this field contains the UTF-8 bytes of the JSON object. An omitted value is stored as an empty object.
+    #[serde(rename = "value", default, skip_serializing_if = "Option::is_none")]
+    pub value: Option<Object>,
+    /// An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. A retry by the same principal returns the stored signal, even if the job has finished and another job has its unique key. The key is kept as long as the job.
+    #[serde(rename = "request_id", default, skip_serializing_if = "Option::is_none")]
+    pub request_id: Option<String>,
+}
+
+impl SignalJobRequest {
+    /// Creates a value from its required fields: [`name`](field@Self::name).
+    #[must_use]
+    pub fn new(name: impl Into<String>) -> Self {
+        Self { job_id: None, queue: None, unique_key: None, name: name.into(), value: None, request_id: None }
+    }
+
+    /// The ID of the job, 1 to 64 characters.
+    #[must_use]
+    pub fn job_id(mut self, job_id: impl Into<String>) -> Self {
+        self.job_id = Some(job_id.into());
+        self
+    }
+
+    /// The queue of the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+    #[must_use]
+    pub fn queue(mut self, queue: impl Into<String>) -> Self {
+        self.queue = Some(queue.into());
+        self
+    }
+
+    /// The unique key of an unfinished job in `queue`, 1 to 256 characters.
+    #[must_use]
+    pub fn unique_key(mut self, unique_key: impl Into<String>) -> Self {
+        self.unique_key = Some(unique_key.into());
+        self
+    }
+
+    /// A JSON object of up to 64 KiB, which the handler receives as it is. In Protobuf, this field contains the UTF-8 bytes of the JSON object. An omitted value is stored as an empty object.
+    #[must_use]
+    pub fn value(mut self, value: impl Into<Object>) -> Self {
+        self.value = Some(value.into());
+        self
+    }
+
+    /// An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. A retry by the same principal returns the stored signal, even if the job has finished and another job has its unique key. The key is kept as long as the job.
+    #[must_use]
+    pub fn request_id(mut self, request_id: impl Into<String>) -> Self {
+        self.request_id = Some(request_id.into());
+        self
+    }
+}
+
+impl Message for SignalJobRequest {
+    fn name_calls(&mut self) {
+        self.request_id.get_or_insert_with(request_id);
+    }
+}
+
 /// A unit of a job's progress, which outlasts the attempt that saved it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -3696,6 +3804,15 @@ pub struct Step {
     /// When this revision was saved.
     #[serde(rename = "saved_at")]
     pub saved_at: Timestamp,
+    /// When a sleep ends, or a wait for a signal times out. Present only in a step that waitInStep saved.
+    #[serde(rename = "wake_at", default, skip_serializing_if = "Option::is_none")]
+    pub wake_at: Option<Timestamp>,
+    /// The state of a wait for a signal, and absent in other steps. If it is `received`, `value` is the signal's value. A wait stays `waiting` after `wake_at` until its handler resumes. Later releases may add values.
+    #[serde(rename = "signal", default, skip_serializing_if = "Option::is_none")]
+    pub signal: Option<SignalState>,
+    /// The principal that sent the signal, if `signal` is `received`.
+    #[serde(rename = "signalled_by", default, skip_serializing_if = "Option::is_none")]
+    pub signalled_by: Option<String>,
     /// Fields from a newer server that this SDK does not know.
     #[serde(flatten)]
     pub unknown_fields: serde_json::Map<String, serde_json::Value>,
@@ -4206,6 +4323,64 @@ impl Validation {
 }
 
 impl Message for Validation {
+    fn name_calls(&mut self) {}
+}
+
+/// A holder's request to sleep, or to wait for a signal. Set exactly one of `duration_milliseconds` and `until`.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct WaitInStepRequest {
+    /// The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+    #[serde(rename = "worker")]
+    pub worker: String,
+    /// The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. A decimal string is also accepted.
+    #[serde(rename = "fencing_token")]
+    pub fencing_token: u64,
+    /// The name of the step, unique within the job: 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+    #[serde(rename = "name")]
+    pub name: String,
+    /// How long to wait, by the database's clock, 0 to 315360000000 milliseconds (3,650 days).
+    #[serde(rename = "duration_milliseconds", default, skip_serializing_if = "Option::is_none")]
+    pub duration_milliseconds: Option<u64>,
+    /// When to wake, at most 3,650 days from now. A time in the past ends the wait immediately.
+    #[serde(rename = "until", default, skip_serializing_if = "Option::is_none")]
+    pub until: Option<Timestamp>,
+    /// True waits for a signal with the step's name, and makes the wake time a timeout. Defaults to false.
+    #[serde(rename = "signal", default, skip_serializing_if = "Option::is_none")]
+    pub signal: Option<bool>,
+}
+
+impl WaitInStepRequest {
+    /// Creates a value from its required fields: [`worker`](field@Self::worker), [`fencing_token`](field@Self::fencing_token), [`name`](field@Self::name).
+    #[must_use]
+    pub fn new(worker: impl Into<String>, fencing_token: u64, name: impl Into<String>) -> Self {
+        Self { worker: worker.into(), fencing_token: fencing_token, name: name.into(), duration_milliseconds: None, until: None, signal: None }
+    }
+
+    /// How long to wait, by the database's clock, 0 to 315360000000 milliseconds (3,650 days).
+    #[must_use]
+    pub fn duration_milliseconds(mut self, duration_milliseconds: u64) -> Self {
+        self.duration_milliseconds = Some(duration_milliseconds);
+        self
+    }
+
+    /// When to wake, at most 3,650 days from now. A time in the past ends the wait immediately.
+    #[must_use]
+    pub fn until(mut self, until: Timestamp) -> Self {
+        self.until = Some(until);
+        self
+    }
+
+    /// True waits for a signal with the step's name, and makes the wake time a timeout. Defaults to false.
+    #[must_use]
+    pub fn signal(mut self, signal: bool) -> Self {
+        self.signal = Some(signal);
+        self
+    }
+}
+
+impl Message for WaitInStepRequest {
     fn name_calls(&mut self) {}
 }
 

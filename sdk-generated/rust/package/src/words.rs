@@ -31,6 +31,7 @@ macro_rules! AttestationPolicy { ($($set:tt)*) => { words! { $($set)* } }; }
 macro_rules! MissedRuns { ($($set:tt)*) => { words! { $($set)* } }; }
 macro_rules! SequenceMode { ($($set:tt)*) => { words! { $($set)* } }; }
 macro_rules! SequenceMode { ($($set:tt)*) => { words! { $($set)* } }; }
+macro_rules! SignalState { ($($set:tt)*) => { words! { $($set)* } }; }
 
 ArtifactKind! {
     /// Either `file`, or `junit` for a JUnit XML report. Later releases may add values.
@@ -166,7 +167,7 @@ macro_rules! JobOutcome {
 }
 
 JobWait! {
-    /// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `halted` that an earlier job halts it, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
+    /// Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `halted` that an earlier job halts it, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. `sleep` and `signal` mean that the step `waiting_step` waits until `run_at`, or for its signal. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
     pub enum JobWait {
         RunAt = "run_at",
         Paused = "paused",
@@ -178,6 +179,8 @@ JobWait! {
         Children = "children",
         RateLimitPerKey = "rate_limit_per_key",
         Halted = "halted",
+        Sleep = "sleep",
+        Signal = "signal",
     }
 }
 macro_rules! JobWait {
@@ -304,7 +307,7 @@ macro_rules! Code {
 }
 
 Reason! {
-    /// The machine-readable cause. Absent if none of the following values applies. An error never reveals the current fencing token. Later releases may add values.  For jobs: `unknown_job` (no job has this ID), `not_holder` (the caller does not currently hold the job), `stale_fencing_token` (a later claim under the caller's name holds the job), `fencing_token_required` (a required token is missing), `job_ended` (the job is `succeeded` or `dead`) and `job_cancelled`.  For completions by the holder: `attestation_required` (a required in-toto Statement is missing), `attestation_unsigned` (the queue requires a signature), `attestation_invalid` (no signature verifies with the caller's keys) and `attestation_mismatch` (a Statement names another subject, job, attempt or principal, or its result contradicts the outcome).  For file leases and integrations: `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call is waiting for one), `not_holder` (no lease of the caller covers the path), `stale_fencing_token` (the token does not match the lease, or an overlapping lease has since been granted), `lease_released`, `lease_expired`, `unknown_integration` and `stale_base` (the path has changed since `base`, or `base` is not an integration in the repository).  For any of these records: `removed` (the record was not found and is old enough for retention to have deleted it). For any call: `slow_body` (the request body timed out; nothing was applied, so the request can be retried unchanged). For sequences: `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry). For queues with a contract: `contract_violation` (a payload, a result or a job type does not fit the contract) and `stale_revision` (the contract has changed since the caller read it).
+    /// The machine-readable cause. Absent if none of the following values applies. An error never reveals the current fencing token. Later releases may add values.  For jobs: `unknown_job` (no job has this ID), `not_holder` (the caller does not currently hold the job), `stale_fencing_token` (a later claim under the caller's name holds the job), `fencing_token_required` (a required token is missing), `job_ended` (the job is `succeeded` or `dead`) and `job_cancelled`.  For completions by the holder: `attestation_required` (a required in-toto Statement is missing), `attestation_unsigned` (the queue requires a signature), `attestation_invalid` (no signature verifies with the caller's keys) and `attestation_mismatch` (a Statement names another subject, job, attempt or principal, or its result contradicts the outcome).  For file leases and integrations: `unknown_lease`, `lease_held` (an overlapping lease is held, or an earlier call is waiting for one), `not_holder` (no lease of the caller covers the path), `stale_fencing_token` (the token does not match the lease, or an overlapping lease has since been granted), `lease_released`, `lease_expired`, `unknown_integration` and `stale_base` (the path has changed since `base`, or `base` is not an integration in the repository).  For any of these records: `removed` (the record was not found and is old enough for retention to have deleted it). For any call: `slow_body` (the request body timed out; nothing was applied, so the request can be retried unchanged). For sequences: `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry). For queues with a contract: `contract_violation` (a payload, a result or a job type does not fit the contract) and `stale_revision` (the contract has changed since the caller read it). For signals: `signal_timed_out` (the job's wait for this signal has timed out).
     pub enum Reason {
         UnknownJob = "unknown_job",
         NotHolder = "not_holder",
@@ -327,6 +330,7 @@ Reason! {
         Superseded = "superseded",
         ContractViolation = "contract_violation",
         StaleRevision = "stale_revision",
+        SignalTimedOut = "signal_timed_out",
     }
 }
 macro_rules! Reason {
@@ -378,5 +382,17 @@ SequenceMode! {
     }
 }
 macro_rules! SequenceMode {
+    ($($set:tt)*) => {};
+}
+
+SignalState! {
+    /// The state of a wait for a signal, and absent in other steps. If it is `received`, `value` is the signal's value. A wait stays `waiting` after `wake_at` until its handler resumes. Later releases may add values.
+    pub enum SignalState {
+        Waiting = "waiting",
+        Received = "received",
+        TimedOut = "timed_out",
+    }
+}
+macro_rules! SignalState {
     ($($set:tt)*) => {};
 }

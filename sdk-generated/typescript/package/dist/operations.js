@@ -1880,6 +1880,75 @@ export class Operations {
         }, messages.SaveStepResponseFromJSON);
     }
     /**
+     * Send a signal to a job.
+     *
+     * Stores a named value with an unfinished job, and wakes the job if it waits for that name. A signal that arrives before the job waits
+     * is kept. Specify the job by `job_id`, or by `queue` and `unique_key`.
+     *
+     * A job receives each name once. Sending the same name and value again returns the stored signal. A job can have 100 signals, with
+     * 1 MiB of values.
+     *
+     *
+     * If the response is lost, the request is retried only if it sets `request_id`.
+     *
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `enqueue` scope or access to `queue`.
+     * - `invalid_argument`: A field is missing, malformed or out of range, or the job has a step of this name that is not a wait for a signal.
+     * - `not_found`: The job does not exist, or no unfinished job of the queue has the unique key.
+     * - `already_exists`: The job has a signal of this name with another value, or `request_id` was used for another signal.
+     * - `failed_precondition`: The job has finished (`job_ended` or `job_cancelled`), or its wait for this signal has timed out (`signal_timed_out`).
+     * - `payload_too_large`: The value exceeds 64 KiB, or the job would exceed a limit on its signals.
+     */
+    signalJob(request, options = {}) {
+        return this.#caller.json({
+            name: 'signalJob',
+            response: 'Signal',
+            request: (parameters) => new apis.StepsApi().signalJobRequestOpts(parameters),
+            path: {},
+            parameters: {},
+            body: { parameter: 'signalJobRequest', of: 'SignalJobRequest', given: request },
+            repeat: 'request_id',
+            options,
+        }, messages.SignalFromJSON);
+    }
+    /**
+     * Sleep, or wait for a signal.
+     *
+     * Saves a step with a wake time, and releases the claim until then without using an attempt. With `signal`, the job also wakes when
+     * signalJob sends it a signal of the step's name, and the wake time is the timeout. The call is fenced like a heartbeat.
+     *
+     * Only the first call for a name sets the wake time. A later call, as from a later attempt, returns the stored step, and releases the
+     * claim again if the wait has not ended. Once `signal` of a step is `received` or `timed_out`, it never changes.
+     *
+     *
+     * If the response is lost, the request is retried automatically.
+     *
+     * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     * @throws LostClaim when the caller does not hold the job
+     * @throws NoAnswer when no response arrived; the request may have taken effect
+     * @throws AgwpError when the server rejected the request, with a `code` common to all operations or one of these:
+     * - `unauthenticated`: The credential is invalid, or a required credential is missing.
+     * - `permission_denied`: The credential lacks the `work` scope.
+     * - `invalid_argument`: A field is missing, malformed or out of range, or the job has another kind of step with this name.
+     * - `not_found`: The job does not exist, or the caller does not currently hold it.
+     * - `payload_too_large`: The job already has 1,000 steps.
+     */
+    waitInStep(jobId, request, options = {}) {
+        return this.#caller.json({
+            name: 'waitInStep',
+            response: 'SaveStepResponse',
+            request: (parameters) => new apis.StepsApi().waitInStepRequestOpts(parameters),
+            path: { jobId, },
+            parameters: {},
+            body: { parameter: 'waitInStepRequest', of: 'WaitInStepRequest', given: request },
+            repeat: true,
+            ofHolder: true,
+            options,
+        }, messages.SaveStepResponseFromJSON);
+    }
+    /**
      * Get a webhook.
      *
      * Returns the webhook with its delivery position and last delivery error.

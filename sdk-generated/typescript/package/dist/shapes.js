@@ -398,6 +398,8 @@ export const SHAPES = {
         type: {},
         haltOnFailure: {},
         haltsSequence: {},
+        waitingStep: {},
+        scheduledFor: {},
     },
     JobChange: {
         jobChangeId: { required: true, },
@@ -481,6 +483,7 @@ export const SHAPES = {
     ListJobStepsResponse: {
         steps: { required: true, of: 'Step', list: true, },
         nextPageToken: {},
+        pendingSignals: { of: 'Signal', list: true, },
     },
     ListJobsResponse: {
         jobs: { required: true, of: 'Job', list: true, },
@@ -670,6 +673,20 @@ export const SHAPES = {
         expectedRevision: {},
         force: {},
     },
+    Signal: {
+        jobId: { required: true, },
+        name: { required: true, },
+        principal: { required: true, },
+        sentAt: { required: true, },
+    },
+    SignalJobRequest: {
+        jobId: {},
+        queue: {},
+        uniqueKey: {},
+        name: { required: true, },
+        value: {},
+        requestId: { madeByClient: true, },
+    },
     Step: {
         name: { required: true, },
         revision: { required: true, },
@@ -679,6 +696,9 @@ export const SHAPES = {
         attempts: { required: true, },
         holder: { required: true, },
         savedAt: { required: true, },
+        wakeAt: {},
+        signal: {},
+        signalledBy: {},
     },
     TestResults: {
         total: { required: true, },
@@ -735,6 +755,14 @@ export const SHAPES = {
         queue: { required: true, },
         payload: {},
         maxAttempts: {},
+    },
+    WaitInStepRequest: {
+        worker: { required: true, },
+        fencingToken: { required: true, },
+        name: { required: true, },
+        durationMilliseconds: {},
+        until: {},
+        signal: {},
     },
     WatchEventsResponse: {
         events: { required: true, of: 'AuditEvent', list: true, },

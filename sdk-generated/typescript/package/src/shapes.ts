@@ -401,6 +401,8 @@ export const SHAPES: Record<string, Shape> = {
     type: { },
     haltOnFailure: { },
     haltsSequence: { },
+    waitingStep: { },
+    scheduledFor: { },
   },
   JobChange: {
     jobChangeId: { required: true, },
@@ -484,6 +486,7 @@ export const SHAPES: Record<string, Shape> = {
   ListJobStepsResponse: {
     steps: { required: true, of: 'Step', list: true, },
     nextPageToken: { },
+    pendingSignals: { of: 'Signal', list: true, },
   },
   ListJobsResponse: {
     jobs: { required: true, of: 'Job', list: true, },
@@ -673,6 +676,20 @@ export const SHAPES: Record<string, Shape> = {
     expectedRevision: { },
     force: { },
   },
+  Signal: {
+    jobId: { required: true, },
+    name: { required: true, },
+    principal: { required: true, },
+    sentAt: { required: true, },
+  },
+  SignalJobRequest: {
+    jobId: { },
+    queue: { },
+    uniqueKey: { },
+    name: { required: true, },
+    value: { },
+    requestId: { madeByClient: true, },
+  },
   Step: {
     name: { required: true, },
     revision: { required: true, },
@@ -682,6 +699,9 @@ export const SHAPES: Record<string, Shape> = {
     attempts: { required: true, },
     holder: { required: true, },
     savedAt: { required: true, },
+    wakeAt: { },
+    signal: { },
+    signalledBy: { },
   },
   TestResults: {
     total: { required: true, },
@@ -738,6 +758,14 @@ export const SHAPES: Record<string, Shape> = {
     queue: { required: true, },
     payload: { },
     maxAttempts: { },
+  },
+  WaitInStepRequest: {
+    worker: { required: true, },
+    fencingToken: { required: true, },
+    name: { required: true, },
+    durationMilliseconds: { },
+    until: { },
+    signal: { },
   },
   WatchEventsResponse: {
     events: { required: true, of: 'AuditEvent', list: true, },

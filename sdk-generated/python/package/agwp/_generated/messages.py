@@ -95,6 +95,8 @@ if TYPE_CHECKING:
     from agwp._generated.models.scheduled_job import ScheduledJob
     from agwp._generated.models.sequence_mode import SequenceMode
     from agwp._generated.models.set_queue_contract_request import SetQueueContractRequest
+    from agwp._generated.models.signal import Signal
+    from agwp._generated.models.signal_job_request import SignalJobRequest
     from agwp._generated.models.step import Step
     from agwp._generated.models.test_results import TestResults
     from agwp._generated.models.unfenced_calls import UnfencedCalls
@@ -102,6 +104,7 @@ if TYPE_CHECKING:
     from agwp._generated.models.update_schedule_request import UpdateScheduleRequest
     from agwp._generated.models.update_webhook_request import UpdateWebhookRequest
     from agwp._generated.models.validation import Validation
+    from agwp._generated.models.wait_in_step_request import WaitInStepRequest
     from agwp._generated.models.watch_events_response import WatchEventsResponse
     from agwp._generated.models.webhook import Webhook
     from agwp._generated.models.worker_info import WorkerInfo
@@ -196,6 +199,8 @@ __all__ = [
     "ScheduledJob",
     "SequenceMode",
     "SetQueueContractRequest",
+    "Signal",
+    "SignalJobRequest",
     "Step",
     "TestResults",
     "UnfencedCalls",
@@ -203,6 +208,7 @@ __all__ = [
     "UpdateScheduleRequest",
     "UpdateWebhookRequest",
     "Validation",
+    "WaitInStepRequest",
     "WatchEventsResponse",
     "Webhook",
     "WorkerInfo",
@@ -298,6 +304,8 @@ _HOMES = {
     "ScheduledJob": "scheduled_job",
     "SequenceMode": "sequence_mode",
     "SetQueueContractRequest": "set_queue_contract_request",
+    "Signal": "signal",
+    "SignalJobRequest": "signal_job_request",
     "Step": "step",
     "TestResults": "test_results",
     "UnfencedCalls": "unfenced_calls",
@@ -305,6 +313,7 @@ _HOMES = {
     "UpdateScheduleRequest": "update_schedule_request",
     "UpdateWebhookRequest": "update_webhook_request",
     "Validation": "validation",
+    "WaitInStepRequest": "wait_in_step_request",
     "WatchEventsResponse": "watch_events_response",
     "Webhook": "webhook",
     "WorkerInfo": "worker_info",

@@ -3946,6 +3946,171 @@ class Operations:
             tries_max=tries_max,
         ))
 
+    @overload
+    def signal_job(
+        self,
+        request: agwp.SignalJobRequest,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.Signal: ...
+
+    @overload
+    def signal_job(
+        self,
+        *,
+        name: str,
+        job_id: Optional[str] = None,
+        queue: Optional[str] = None,
+        unique_key: Optional[str] = None,
+        value: Optional[Dict[str, Any]] = None,
+        request_id: Optional[str] = None,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.Signal: ...
+
+    def signal_job(
+        self,
+        request: Optional[agwp.SignalJobRequest] = None,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+        **fields: Any,
+    ) -> agwp.Signal:
+        r"""Send a signal to a job.
+
+        Stores a named value with an unfinished job, and wakes the job if it waits for that name. A signal that arrives before the job waits
+        is kept. Specify the job by `job_id`, or by `queue` and `unique_key`.
+
+        A job receives each name once. Sending the same name and value again returns the stored signal. A job can have 100 signals, with
+        1 MiB of values.
+
+
+        If the response is lost, the request is retried only if it sets ``request_id``.
+
+        Args:
+            request: a request object, as an alternative to the fields below.
+            job_id: The ID of the job, 1 to 64 characters.
+            queue: The queue of the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+            unique_key: The unique key of an unfinished job in `queue`, 1 to 256 characters.
+            name: The name of the signal, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+            value: A JSON object of up to 64 KiB, which the handler receives as it is. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
+                An omitted value is stored as an empty object.
+
+            request_id: An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. A retry by the same principal returns the stored signal, even if the
+                job has finished and another job has its unique key. The key is kept as long as the job.
+
+            timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
+            tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
+
+        Raises:
+            NoAnswer: no response arrived; the request may have taken effect.
+            AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `enqueue` scope or access to `queue`.
+                invalid_argument: A field is missing, malformed or out of range, or the job has a step of this name that is not a wait for a signal.
+                not_found: The job does not exist, or no unfinished job of the queue has the unique key.
+                already_exists: The job has a signal of this name with another value, or `request_id` was used for another signal.
+                failed_precondition: The job has finished (`job_ended` or `job_cancelled`), or its wait for this signal has timed out (`signal_timed_out`).
+                payload_too_large: The value exceeds 64 KiB, or the job would exceed a limit on its signals.
+        """
+        return self._call(Call(
+            "signalJob",
+            agwp.Signal,
+            "POST",
+            "/v1/signals",
+            body=message_of(agwp.SignalJobRequest, request, fields),
+            repeat="request_id",
+            timeout=timeout,
+            tries_max=tries_max,
+        ))
+
+    @overload
+    def wait_in_step(
+        self,
+        job_id: str,
+        request: agwp.WaitInStepRequest,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.SaveStepResponse: ...
+
+    @overload
+    def wait_in_step(
+        self,
+        job_id: str,
+        *,
+        worker: str,
+        fencing_token: int,
+        name: str,
+        duration_milliseconds: Optional[int] = None,
+        until: Optional[datetime] = None,
+        signal: Optional[bool] = None,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+    ) -> agwp.SaveStepResponse: ...
+
+    def wait_in_step(
+        self,
+        job_id: str,
+        request: Optional[agwp.WaitInStepRequest] = None,
+        *,
+        timeout: Optional[float] = None,
+        tries_max: Optional[int] = None,
+        **fields: Any,
+    ) -> agwp.SaveStepResponse:
+        r"""Sleep, or wait for a signal.
+
+        Saves a step with a wake time, and releases the claim until then without using an attempt. With `signal`, the job also wakes when
+        signalJob sends it a signal of the step's name, and the wake time is the timeout. The call is fenced like a heartbeat.
+
+        Only the first call for a name sets the wake time. A later call, as from a later attempt, returns the stored step, and releases the
+        claim again if the wait has not ended. Once `signal` of a step is `received` or `timed_out`, it never changes.
+
+
+        If the response is lost, the request is retried automatically.
+
+        Args:
+            job_id: The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+            request: a request object, as an alternative to the fields below.
+            worker: The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+
+            fencing_token: The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current,
+                the call returns `not_found` and changes nothing. A decimal string is also accepted.
+
+            name: The name of the step, unique within the job: 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+
+            duration_milliseconds: How long to wait, by the database's clock, 0 to 315360000000 milliseconds (3,650 days).
+            until: When to wake, at most 3,650 days from now. A time in the past ends the wait immediately.
+            signal: True waits for a signal with the step's name, and makes the wake time a timeout. Defaults to false.
+            timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
+            tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.
+
+        Raises:
+            LostClaim: the caller does not hold the job.
+            NoAnswer: no response arrived; the request may have taken effect.
+            AgwpError: the server rejected the request, with a ``code`` common to all operations or one of these:
+                unauthenticated: The credential is invalid, or a required credential is missing.
+                permission_denied: The credential lacks the `work` scope.
+                invalid_argument: A field is missing, malformed or out of range, or the job has another kind of step with this name.
+                not_found: The job does not exist, or the caller does not currently hold it.
+                payload_too_large: The job already has 1,000 steps.
+        """
+        from agwp._generated import parameters
+
+        return self._call(Call(
+            "waitInStep",
+            agwp.SaveStepResponse,
+            "POST",
+            "/v1/jobs/{job_id}/steps/wait",
+            parameters=parameters.wait_in_step()(job_id=job_id),
+            body=message_of(agwp.WaitInStepRequest, request, fields),
+            repeat=True,
+            of_holder=True,
+            timeout=timeout,
+            tries_max=tries_max,
+        ))
+
     def get_webhook(
         self,
         webhook: str,

@@ -468,6 +468,14 @@ def save_step() -> Callable[..., Message]:
 
 
 @cache
+def wait_in_step() -> Callable[..., Message]:
+    class _WaitInStep(Message, title="wait_in_step"):
+        job_id: Annotated[str, Field(strict=True, min_length=1, max_length=64, pattern=r"^[A-Za-z0-9_-]+$")]
+
+    return _WaitInStep
+
+
+@cache
 def get_webhook() -> Callable[..., Message]:
     class _GetWebhook(Message, title="get_webhook"):
         webhook: Annotated[str, Field(strict=True, min_length=1, max_length=128, pattern=r"^[A-Za-z0-9._:-]+$")]

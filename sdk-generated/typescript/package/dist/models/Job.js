@@ -90,6 +90,8 @@ export function JobFromJSONTyped(json, ignoreDiscriminator) {
         'type': json['type'] == null ? undefined : json['type'],
         'haltOnFailure': json['halt_on_failure'] == null ? undefined : json['halt_on_failure'],
         'haltsSequence': json['halts_sequence'] == null ? undefined : json['halts_sequence'],
+        'waitingStep': json['waiting_step'] == null ? undefined : json['waiting_step'],
+        'scheduledFor': json['scheduled_for'] == null ? undefined : (parseDateTime(json['scheduled_for'])),
     };
 }
 export function JobToJSON(json) {
@@ -154,5 +156,7 @@ export function JobToJSONTyped(value, ignoreDiscriminator = false) {
         'type': value['type'],
         'halt_on_failure': value['haltOnFailure'],
         'halts_sequence': value['haltsSequence'],
+        'waiting_step': value['waitingStep'],
+        'scheduled_for': value['scheduledFor'] == null ? value['scheduledFor'] : serializeDateTime(value['scheduledFor']),
     };
 }

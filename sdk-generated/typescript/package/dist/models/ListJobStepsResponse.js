@@ -2,6 +2,7 @@
 
 /* tslint:disable */
 /* eslint-disable */
+import { SignalFromJSON, SignalToJSON, } from './Signal.js';
 import { StepFromJSON, StepToJSON, } from './Step.js';
 /**
  * Check if a given object implements the ListJobStepsResponse interface.
@@ -21,6 +22,7 @@ export function ListJobStepsResponseFromJSONTyped(json, ignoreDiscriminator) {
     return {
         'steps': (json['steps'].map(StepFromJSON)),
         'nextPageToken': json['next_page_token'] == null ? undefined : json['next_page_token'],
+        'pendingSignals': json['pending_signals'] == null ? undefined : (json['pending_signals'].map(SignalFromJSON)),
     };
 }
 export function ListJobStepsResponseToJSON(json) {
@@ -33,5 +35,6 @@ export function ListJobStepsResponseToJSONTyped(value, ignoreDiscriminator = fal
     return {
         'steps': (value['steps'].map(StepToJSON)),
         'next_page_token': value['nextPageToken'],
+        'pending_signals': value['pendingSignals'] == null ? undefined : (value['pendingSignals'].map(SignalToJSON)),
     };
 }

@@ -37,6 +37,9 @@ export function StepFromJSONTyped(json, ignoreDiscriminator) {
         'attempts': json['attempts'],
         'holder': json['holder'],
         'savedAt': (json['saved_at'] == null ? json['saved_at'] : parseDateTime(json['saved_at'])),
+        'wakeAt': json['wake_at'] == null ? undefined : (parseDateTime(json['wake_at'])),
+        'signal': json['signal'] == null ? undefined : json['signal'],
+        'signalledBy': json['signalled_by'] == null ? undefined : json['signalled_by'],
     };
 }
 export function StepToJSON(json) {
@@ -55,5 +58,8 @@ export function StepToJSONTyped(value, ignoreDiscriminator = false) {
         'attempts': value['attempts'],
         'holder': value['holder'],
         'saved_at': value['savedAt'] == null ? value['savedAt'] : serializeDateTime(value['savedAt']),
+        'wake_at': value['wakeAt'] == null ? value['wakeAt'] : serializeDateTime(value['wakeAt']),
+        'signal': value['signal'],
+        'signalled_by': value['signalledBy'],
     };
 }

@@ -34,6 +34,21 @@ import {
     SaveStepResponseFromJSON,
     SaveStepResponseToJSON,
 } from '../models/SaveStepResponse.js';
+import {
+    type Signal,
+    SignalFromJSON,
+    SignalToJSON,
+} from '../models/Signal.js';
+import {
+    type SignalJobRequest,
+    SignalJobRequestFromJSON,
+    SignalJobRequestToJSON,
+} from '../models/SignalJobRequest.js';
+import {
+    type WaitInStepRequest,
+    WaitInStepRequestFromJSON,
+    WaitInStepRequestToJSON,
+} from '../models/WaitInStepRequest.js';
 
 export interface FindStepOperationRequest {
     /**
@@ -70,6 +85,24 @@ export interface SaveStepOperationRequest {
      *
      */
     saveStepRequest: SaveStepRequest;
+}
+
+export interface SignalJobOperationRequest {
+    /**
+     *
+     */
+    signalJobRequest: SignalJobRequest;
+}
+
+export interface WaitInStepOperationRequest {
+    /**
+     * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     */
+    jobId: string;
+    /**
+     *
+     */
+    waitInStepRequest: WaitInStepRequest;
 }
 
 /**
@@ -267,6 +300,128 @@ export class StepsApi extends runtime.BaseAPI {
      */
     async saveStep(requestParameters: SaveStepOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<SaveStepResponse> {
         const response = await this.saveStepRaw(requestParameters, initOverrides);
+        return await response.value();
+    }
+
+    /**
+     * Creates request options for signalJob without sending the request
+     */
+    async signalJobRequestOpts(requestParameters: SignalJobOperationRequest): Promise<runtime.RequestOpts> {
+        if (requestParameters['signalJobRequest'] == null) {
+            throw new runtime.RequiredError(
+                'signalJobRequest',
+                'Required parameter "signalJobRequest" was null or undefined when calling signalJob().'
+            );
+        }
+
+        const queryParameters: any = {};
+
+        const headerParameters: runtime.HTTPHeaders = {};
+
+        headerParameters['Content-Type'] = 'application/json';
+
+        if (this.configuration && this.configuration.accessToken) {
+            const token = this.configuration.accessToken;
+            const tokenString = await token("bearer", []);
+
+            if (tokenString) {
+                headerParameters["Authorization"] = `Bearer ${tokenString}`;
+            }
+        }
+
+        let urlPath = `/v1/signals`;
+
+        return {
+            path: urlPath,
+            method: 'POST',
+            headers: headerParameters,
+            query: queryParameters,
+            body: SignalJobRequestToJSON(requestParameters['signalJobRequest']),
+        };
+    }
+
+    /**
+     * Stores a named value with an unfinished job, and wakes the job if it waits for that name. A signal that arrives before the job waits is kept. Specify the job by `job_id`, or by `queue` and `unique_key`.  A job receives each name once. Sending the same name and value again returns the stored signal. A job can have 100 signals, with 1 MiB of values.
+     * Send a signal to a job
+     */
+    async signalJobRaw(requestParameters: SignalJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Signal>> {
+        const requestOptions = await this.signalJobRequestOpts(requestParameters);
+        const response = await this.request(requestOptions, initOverrides);
+
+        return new runtime.JSONApiResponse(response, (jsonValue) => SignalFromJSON(jsonValue));
+    }
+
+    /**
+     * Stores a named value with an unfinished job, and wakes the job if it waits for that name. A signal that arrives before the job waits is kept. Specify the job by `job_id`, or by `queue` and `unique_key`.  A job receives each name once. Sending the same name and value again returns the stored signal. A job can have 100 signals, with 1 MiB of values.
+     * Send a signal to a job
+     */
+    async signalJob(requestParameters: SignalJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Signal> {
+        const response = await this.signalJobRaw(requestParameters, initOverrides);
+        return await response.value();
+    }
+
+    /**
+     * Creates request options for waitInStep without sending the request
+     */
+    async waitInStepRequestOpts(requestParameters: WaitInStepOperationRequest): Promise<runtime.RequestOpts> {
+        if (requestParameters['jobId'] == null) {
+            throw new runtime.RequiredError(
+                'jobId',
+                'Required parameter "jobId" was null or undefined when calling waitInStep().'
+            );
+        }
+
+        if (requestParameters['waitInStepRequest'] == null) {
+            throw new runtime.RequiredError(
+                'waitInStepRequest',
+                'Required parameter "waitInStepRequest" was null or undefined when calling waitInStep().'
+            );
+        }
+
+        const queryParameters: any = {};
+
+        const headerParameters: runtime.HTTPHeaders = {};
+
+        headerParameters['Content-Type'] = 'application/json';
+
+        if (this.configuration && this.configuration.accessToken) {
+            const token = this.configuration.accessToken;
+            const tokenString = await token("bearer", []);
+
+            if (tokenString) {
+                headerParameters["Authorization"] = `Bearer ${tokenString}`;
+            }
+        }
+
+        let urlPath = `/v1/jobs/{job_id}/steps/wait`;
+        urlPath = urlPath.replace('{job_id}', encodeURIComponent(String(requestParameters['jobId'])));
+
+        return {
+            path: urlPath,
+            method: 'POST',
+            headers: headerParameters,
+            query: queryParameters,
+            body: WaitInStepRequestToJSON(requestParameters['waitInStepRequest']),
+        };
+    }
+
+    /**
+     * Saves a step with a wake time, and releases the claim until then without using an attempt. With `signal`, the job also wakes when signalJob sends it a signal of the step\'s name, and the wake time is the timeout. The call is fenced like a heartbeat.  Only the first call for a name sets the wake time. A later call, as from a later attempt, returns the stored step, and releases the claim again if the wait has not ended. Once `signal` of a step is `received` or `timed_out`, it never changes.
+     * Sleep, or wait for a signal
+     */
+    async waitInStepRaw(requestParameters: WaitInStepOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<SaveStepResponse>> {
+        const requestOptions = await this.waitInStepRequestOpts(requestParameters);
+        const response = await this.request(requestOptions, initOverrides);
+
+        return new runtime.JSONApiResponse(response, (jsonValue) => SaveStepResponseFromJSON(jsonValue));
+    }
+
+    /**
+     * Saves a step with a wake time, and releases the claim until then without using an attempt. With `signal`, the job also wakes when signalJob sends it a signal of the step\'s name, and the wake time is the timeout. The call is fenced like a heartbeat.  Only the first call for a name sets the wake time. A later call, as from a later attempt, returns the stored step, and releases the claim again if the wait has not ended. Once `signal` of a step is `received` or `timed_out`, it never changes.
+     * Sleep, or wait for a signal
+     */
+    async waitInStep(requestParameters: WaitInStepOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<SaveStepResponse> {
+        const response = await this.waitInStepRaw(requestParameters, initOverrides);
         return await response.value();
     }
 

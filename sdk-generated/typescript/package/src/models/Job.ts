@@ -145,7 +145,8 @@ export interface Job {
      * `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's
      * `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `halted` that
      * an earlier job halts it, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached
-     * that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
+     * that limit. `sleep` and `signal` mean that the step `waiting_step` waits until `run_at`, or for its signal.
+     * Returned only by getJob, and absent if the job is claimable. Later releases may add values.
      *
      */
     waitingFor?: string;
@@ -273,6 +274,16 @@ export interface Job {
      *
      */
     haltsSequence?: boolean;
+    /**
+     * The name of the step, and of its signal, if `waiting_for` is `sleep` or `signal`. Returned only by getJob.
+     */
+    waitingStep?: string;
+    /**
+     * The time for which a schedule enqueued the job, or the time of the call to runSchedule. Retries and reruns keep it. Absent if no
+     * schedule enqueued the job.
+     *
+     */
+    scheduledFor?: Date;
 }
 
 /**
@@ -355,6 +366,8 @@ export function JobFromJSONTyped(json: any, ignoreDiscriminator: boolean): Job {
         'type': json['type'] == null ? undefined : json['type'],
         'haltOnFailure': json['halt_on_failure'] == null ? undefined : json['halt_on_failure'],
         'haltsSequence': json['halts_sequence'] == null ? undefined : json['halts_sequence'],
+        'waitingStep': json['waiting_step'] == null ? undefined : json['waiting_step'],
+        'scheduledFor': json['scheduled_for'] == null ? undefined : (parseDateTime(json['scheduled_for'])),
     };
 }
 
@@ -423,5 +436,7 @@ export function JobToJSONTyped(value?: Job | null, ignoreDiscriminator: boolean 
         'type': value['type'],
         'halt_on_failure': value['haltOnFailure'],
         'halts_sequence': value['haltsSequence'],
+        'waiting_step': value['waitingStep'],
+        'scheduled_for': value['scheduledFor'] == null ? value['scheduledFor'] : serializeDateTime(value['scheduledFor']),
     };
 }

@@ -4,6 +4,13 @@
 /* eslint-disable */
 
 import { mapValues } from '../runtime.js';
+import type { Signal } from './Signal.js';
+import {
+    SignalFromJSON,
+    SignalFromJSONTyped,
+    SignalToJSON,
+    SignalToJSONTyped,
+} from './Signal.js';
 import type { Step } from './Step.js';
 import {
     StepFromJSON,
@@ -26,6 +33,10 @@ export interface ListJobStepsResponse {
      * Pass this value as `page_token` to get the next page. Absent on the last page.
      */
     nextPageToken?: string;
+    /**
+     * The signals that no step has received yet, oldest first. Present only on the first page, if there are any.
+     */
+    pendingSignals?: Array<Signal>;
 }
 
 /**
@@ -48,6 +59,7 @@ export function ListJobStepsResponseFromJSONTyped(json: any, ignoreDiscriminator
 
         'steps': ((json['steps'] as Array<any>).map(StepFromJSON)),
         'nextPageToken': json['next_page_token'] == null ? undefined : json['next_page_token'],
+        'pendingSignals': json['pending_signals'] == null ? undefined : ((json['pending_signals'] as Array<any>).map(SignalFromJSON)),
     };
 }
 
@@ -64,5 +76,6 @@ export function ListJobStepsResponseToJSONTyped(value?: ListJobStepsResponse | n
 
         'steps': ((value['steps'] as Array<any>).map(StepToJSON)),
         'next_page_token': value['nextPageToken'],
+        'pending_signals': value['pendingSignals'] == null ? undefined : ((value['pendingSignals'] as Array<any>).map(SignalToJSON)),
     };
 }

@@ -66,6 +66,7 @@ export interface Problem {
      * For sequences: `superseded` (the sequence has a higher `sequence_version`, or a later job than the one to retry).
      * For queues with a contract: `contract_violation` (a payload, a result or a job type does not fit the contract) and
      * `stale_revision` (the contract has changed since the caller read it).
+     * For signals: `signal_timed_out` (the job's wait for this signal has timed out).
      *
      */
     reason?: string;

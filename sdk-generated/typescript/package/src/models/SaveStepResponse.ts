@@ -23,7 +23,7 @@ export interface SaveStepResponse {
      */
     step: Step;
     /**
-     * True if the claim has been released to wait for the children. The worker must stop the attempt and report nothing.
+     * True if the claim has been released to wait. The worker must stop the attempt and report nothing.
      */
     waiting: boolean;
 }

@@ -43,6 +43,20 @@ export interface Step {
      * When this revision was saved.
      */
     savedAt: Date;
+    /**
+     * When a sleep ends, or a wait for a signal times out. Present only in a step that waitInStep saved.
+     */
+    wakeAt?: Date;
+    /**
+     * The state of a wait for a signal, and absent in other steps. If it is `received`, `value` is the signal's value. A wait stays `waiting`
+     * after `wake_at` until its handler resumes. Later releases may add values.
+     *
+     */
+    signal?: string;
+    /**
+     * The principal that sent the signal, if `signal` is `received`.
+     */
+    signalledBy?: string;
 }
 
 /**
@@ -76,6 +90,9 @@ export function StepFromJSONTyped(json: any, ignoreDiscriminator: boolean): Step
         'attempts': json['attempts'],
         'holder': json['holder'],
         'savedAt': (json['saved_at'] == null ? json['saved_at'] : parseDateTime(json['saved_at'])),
+        'wakeAt': json['wake_at'] == null ? undefined : (parseDateTime(json['wake_at'])),
+        'signal': json['signal'] == null ? undefined : json['signal'],
+        'signalledBy': json['signalled_by'] == null ? undefined : json['signalled_by'],
     };
 }
 
@@ -98,5 +115,8 @@ export function StepToJSONTyped(value?: Step | null, ignoreDiscriminator: boolea
         'attempts': value['attempts'],
         'holder': value['holder'],
         'saved_at': value['savedAt'] == null ? value['savedAt'] : serializeDateTime(value['savedAt']),
+        'wake_at': value['wakeAt'] == null ? value['wakeAt'] : serializeDateTime(value['wakeAt']),
+        'signal': value['signal'],
+        'signalled_by': value['signalledBy'],
     };
 }

@@ -111,7 +111,8 @@ class Job(Answer):
     `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's
     `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `halted` that
     an earlier job halts it, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached
-    that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
+    that limit. `sleep` and `signal` mean that the step `waiting_step` waits until `run_at`, or for its signal.
+    Returned only by getJob, and absent if the job is claimable. Later releases may add values.
 
     """
     traceparent: Optional[Annotated[str, Field(strict=True)]] = None
@@ -209,5 +210,13 @@ class Job(Answer):
     halts_sequence: Optional[StrictBool] = None
     r"""True while this dead or failed job halts its sequence, and absent otherwise. Returned only by getJob. End the halt with retryJob,
     rerunJob or skipJob.
+
+    """
+    waiting_step: Optional[Annotated[str, Field(strict=True)]] = None
+    r"""The name of the step, and of its signal, if `waiting_for` is `sleep` or `signal`. Returned only by getJob.
+    """
+    scheduled_for: Optional[datetime] = None
+    r"""The time for which a schedule enqueued the job, or the time of the call to runSchedule. Retries and reruns keep it. Absent if no
+    schedule enqueued the job.
 
     """

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from agwp._generated.models import *
+from agwp._generated.models.signal import Signal
 from agwp._generated.models.step import Step
 
 
@@ -15,6 +16,9 @@ class ListJobStepsResponse(Page):
     """
     next_page_token: Optional[Annotated[str, Field(strict=True)]] = None
     r"""Pass this value as `page_token` to get the next page. Absent on the last page.
+    """
+    pending_signals: Optional[List[Signal]] = None
+    r"""The signals that no step has received yet, oldest first. Present only on the first page, if there are any.
     """
 
     _page = ("steps", "next_page_token", "page_token")

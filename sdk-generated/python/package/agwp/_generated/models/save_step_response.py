@@ -14,5 +14,5 @@ class SaveStepResponse(Answer):
     r"""The stored step, which an earlier call may have saved.
     """
     waiting: StrictBool
-    r"""True if the claim has been released to wait for the children. The worker must stop the attempt and report nothing.
+    r"""True if the claim has been released to wait. The worker must stop the attempt and report nothing.
     """

@@ -34,3 +34,14 @@ class Step(Answer):
     saved_at: datetime
     r"""When this revision was saved.
     """
+    wake_at: Optional[datetime] = None
+    r"""When a sleep ends, or a wait for a signal times out. Present only in a step that waitInStep saved.
+    """
+    signal: Optional[Annotated[str, Field(strict=True)]] = None
+    r"""The state of a wait for a signal, and absent in other steps. If it is `received`, `value` is the signal's value. A wait stays `waiting`
+    after `wake_at` until its handler resumes. Later releases may add values.
+
+    """
+    signalled_by: Optional[Annotated[str, Field(strict=True)]] = None
+    r"""The principal that sent the signal, if `signal` is `received`.
+    """

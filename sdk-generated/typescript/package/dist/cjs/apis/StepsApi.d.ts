@@ -6,6 +6,9 @@ import { type FindStepResponse } from '../models/FindStepResponse.js';
 import { type ListJobStepsResponse } from '../models/ListJobStepsResponse.js';
 import { type SaveStepRequest } from '../models/SaveStepRequest.js';
 import { type SaveStepResponse } from '../models/SaveStepResponse.js';
+import { type Signal } from '../models/Signal.js';
+import { type SignalJobRequest } from '../models/SignalJobRequest.js';
+import { type WaitInStepRequest } from '../models/WaitInStepRequest.js';
 export interface FindStepOperationRequest {
     /**
      * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
@@ -39,6 +42,22 @@ export interface SaveStepOperationRequest {
      *
      */
     saveStepRequest: SaveStepRequest;
+}
+export interface SignalJobOperationRequest {
+    /**
+     *
+     */
+    signalJobRequest: SignalJobRequest;
+}
+export interface WaitInStepOperationRequest {
+    /**
+     * The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+     */
+    jobId: string;
+    /**
+     *
+     */
+    waitInStepRequest: WaitInStepRequest;
 }
 /**
  *
@@ -86,4 +105,32 @@ export declare class StepsApi extends runtime.BaseAPI {
      * Save a step, enqueue its children and wait for them
      */
     saveStep(requestParameters: SaveStepOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<SaveStepResponse>;
+    /**
+     * Creates request options for signalJob without sending the request
+     */
+    signalJobRequestOpts(requestParameters: SignalJobOperationRequest): Promise<runtime.RequestOpts>;
+    /**
+     * Stores a named value with an unfinished job, and wakes the job if it waits for that name. A signal that arrives before the job waits is kept. Specify the job by `job_id`, or by `queue` and `unique_key`.  A job receives each name once. Sending the same name and value again returns the stored signal. A job can have 100 signals, with 1 MiB of values.
+     * Send a signal to a job
+     */
+    signalJobRaw(requestParameters: SignalJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<Signal>>;
+    /**
+     * Stores a named value with an unfinished job, and wakes the job if it waits for that name. A signal that arrives before the job waits is kept. Specify the job by `job_id`, or by `queue` and `unique_key`.  A job receives each name once. Sending the same name and value again returns the stored signal. A job can have 100 signals, with 1 MiB of values.
+     * Send a signal to a job
+     */
+    signalJob(requestParameters: SignalJobOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<Signal>;
+    /**
+     * Creates request options for waitInStep without sending the request
+     */
+    waitInStepRequestOpts(requestParameters: WaitInStepOperationRequest): Promise<runtime.RequestOpts>;
+    /**
+     * Saves a step with a wake time, and releases the claim until then without using an attempt. With `signal`, the job also wakes when signalJob sends it a signal of the step\'s name, and the wake time is the timeout. The call is fenced like a heartbeat.  Only the first call for a name sets the wake time. A later call, as from a later attempt, returns the stored step, and releases the claim again if the wait has not ended. Once `signal` of a step is `received` or `timed_out`, it never changes.
+     * Sleep, or wait for a signal
+     */
+    waitInStepRaw(requestParameters: WaitInStepOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<runtime.ApiResponse<SaveStepResponse>>;
+    /**
+     * Saves a step with a wake time, and releases the claim until then without using an attempt. With `signal`, the job also wakes when signalJob sends it a signal of the step\'s name, and the wake time is the timeout. The call is fenced like a heartbeat.  Only the first call for a name sets the wake time. A later call, as from a later attempt, returns the stored step, and releases the claim again if the wait has not ended. Once `signal` of a step is `received` or `timed_out`, it never changes.
+     * Sleep, or wait for a signal
+     */
+    waitInStep(requestParameters: WaitInStepOperationRequest, initOverrides?: RequestInit | runtime.InitOverrideFunction): Promise<SaveStepResponse>;
 }

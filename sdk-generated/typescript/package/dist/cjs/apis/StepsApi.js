@@ -44,6 +44,9 @@ const FindStepResponse_js_1 = require("../models/FindStepResponse.js");
 const ListJobStepsResponse_js_1 = require("../models/ListJobStepsResponse.js");
 const SaveStepRequest_js_1 = require("../models/SaveStepRequest.js");
 const SaveStepResponse_js_1 = require("../models/SaveStepResponse.js");
+const Signal_js_1 = require("../models/Signal.js");
+const SignalJobRequest_js_1 = require("../models/SignalJobRequest.js");
+const WaitInStepRequest_js_1 = require("../models/WaitInStepRequest.js");
 /**
  *
  */
@@ -188,6 +191,96 @@ class StepsApi extends runtime.BaseAPI {
      */
     async saveStep(requestParameters, initOverrides) {
         const response = await this.saveStepRaw(requestParameters, initOverrides);
+        return await response.value();
+    }
+    /**
+     * Creates request options for signalJob without sending the request
+     */
+    async signalJobRequestOpts(requestParameters) {
+        if (requestParameters['signalJobRequest'] == null) {
+            throw new runtime.RequiredError('signalJobRequest', 'Required parameter "signalJobRequest" was null or undefined when calling signalJob().');
+        }
+        const queryParameters = {};
+        const headerParameters = {};
+        headerParameters['Content-Type'] = 'application/json';
+        if (this.configuration && this.configuration.accessToken) {
+            const token = this.configuration.accessToken;
+            const tokenString = await token("bearer", []);
+            if (tokenString) {
+                headerParameters["Authorization"] = `Bearer ${tokenString}`;
+            }
+        }
+        let urlPath = `/v1/signals`;
+        return {
+            path: urlPath,
+            method: 'POST',
+            headers: headerParameters,
+            query: queryParameters,
+            body: (0, SignalJobRequest_js_1.SignalJobRequestToJSON)(requestParameters['signalJobRequest']),
+        };
+    }
+    /**
+     * Stores a named value with an unfinished job, and wakes the job if it waits for that name. A signal that arrives before the job waits is kept. Specify the job by `job_id`, or by `queue` and `unique_key`.  A job receives each name once. Sending the same name and value again returns the stored signal. A job can have 100 signals, with 1 MiB of values.
+     * Send a signal to a job
+     */
+    async signalJobRaw(requestParameters, initOverrides) {
+        const requestOptions = await this.signalJobRequestOpts(requestParameters);
+        const response = await this.request(requestOptions, initOverrides);
+        return new runtime.JSONApiResponse(response, (jsonValue) => (0, Signal_js_1.SignalFromJSON)(jsonValue));
+    }
+    /**
+     * Stores a named value with an unfinished job, and wakes the job if it waits for that name. A signal that arrives before the job waits is kept. Specify the job by `job_id`, or by `queue` and `unique_key`.  A job receives each name once. Sending the same name and value again returns the stored signal. A job can have 100 signals, with 1 MiB of values.
+     * Send a signal to a job
+     */
+    async signalJob(requestParameters, initOverrides) {
+        const response = await this.signalJobRaw(requestParameters, initOverrides);
+        return await response.value();
+    }
+    /**
+     * Creates request options for waitInStep without sending the request
+     */
+    async waitInStepRequestOpts(requestParameters) {
+        if (requestParameters['jobId'] == null) {
+            throw new runtime.RequiredError('jobId', 'Required parameter "jobId" was null or undefined when calling waitInStep().');
+        }
+        if (requestParameters['waitInStepRequest'] == null) {
+            throw new runtime.RequiredError('waitInStepRequest', 'Required parameter "waitInStepRequest" was null or undefined when calling waitInStep().');
+        }
+        const queryParameters = {};
+        const headerParameters = {};
+        headerParameters['Content-Type'] = 'application/json';
+        if (this.configuration && this.configuration.accessToken) {
+            const token = this.configuration.accessToken;
+            const tokenString = await token("bearer", []);
+            if (tokenString) {
+                headerParameters["Authorization"] = `Bearer ${tokenString}`;
+            }
+        }
+        let urlPath = `/v1/jobs/{job_id}/steps/wait`;
+        urlPath = urlPath.replace('{job_id}', encodeURIComponent(String(requestParameters['jobId'])));
+        return {
+            path: urlPath,
+            method: 'POST',
+            headers: headerParameters,
+            query: queryParameters,
+            body: (0, WaitInStepRequest_js_1.WaitInStepRequestToJSON)(requestParameters['waitInStepRequest']),
+        };
+    }
+    /**
+     * Saves a step with a wake time, and releases the claim until then without using an attempt. With `signal`, the job also wakes when signalJob sends it a signal of the step\'s name, and the wake time is the timeout. The call is fenced like a heartbeat.  Only the first call for a name sets the wake time. A later call, as from a later attempt, returns the stored step, and releases the claim again if the wait has not ended. Once `signal` of a step is `received` or `timed_out`, it never changes.
+     * Sleep, or wait for a signal
+     */
+    async waitInStepRaw(requestParameters, initOverrides) {
+        const requestOptions = await this.waitInStepRequestOpts(requestParameters);
+        const response = await this.request(requestOptions, initOverrides);
+        return new runtime.JSONApiResponse(response, (jsonValue) => (0, SaveStepResponse_js_1.SaveStepResponseFromJSON)(jsonValue));
+    }
+    /**
+     * Saves a step with a wake time, and releases the claim until then without using an attempt. With `signal`, the job also wakes when signalJob sends it a signal of the step\'s name, and the wake time is the timeout. The call is fenced like a heartbeat.  Only the first call for a name sets the wake time. A later call, as from a later attempt, returns the stored step, and releases the claim again if the wait has not ended. Once `signal` of a step is `received` or `timed_out`, it never changes.
+     * Sleep, or wait for a signal
+     */
+    async waitInStep(requestParameters, initOverrides) {
+        const response = await this.waitInStepRaw(requestParameters, initOverrides);
         return await response.value();
     }
 }

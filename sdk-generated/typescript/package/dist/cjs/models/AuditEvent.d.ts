@@ -17,7 +17,8 @@ export interface AuditEvent {
      * granted after expiry), `integration_accepted`, `integration_moved` (the validation job finished or was retried),
      * `integration_refused`, `database_restored`, `jobs_removed`, `records_removed` (attestations, leases,
      * integrations or gates), `log_cut`, `schedule_updated`, `schedule_removed`, `jobs_changed` (a bulk operation started by changeJobs),
-     * `job_moved`, `webhook_updated`, `webhook_removed`, `job_step_saved`, `job_skipped`, `contract_updated` and `contract_removed`.
+     * `job_moved`, `webhook_updated`, `webhook_removed`, `job_step_saved`, `job_skipped`, `contract_updated`, `contract_removed` and
+     * `job_signalled`.
      * Later releases may add values. If the server does not recognize the event's format, only `seq`, `preimage` and the hashes
      * are present.
      *

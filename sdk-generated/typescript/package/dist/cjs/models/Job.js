@@ -97,6 +97,8 @@ function JobFromJSONTyped(json, ignoreDiscriminator) {
         'type': json['type'] == null ? undefined : json['type'],
         'haltOnFailure': json['halt_on_failure'] == null ? undefined : json['halt_on_failure'],
         'haltsSequence': json['halts_sequence'] == null ? undefined : json['halts_sequence'],
+        'waitingStep': json['waiting_step'] == null ? undefined : json['waiting_step'],
+        'scheduledFor': json['scheduled_for'] == null ? undefined : ((0, runtime_js_1.parseDateTime)(json['scheduled_for'])),
     };
 }
 function JobToJSON(json) {
@@ -161,5 +163,7 @@ function JobToJSONTyped(value, ignoreDiscriminator = false) {
         'type': value['type'],
         'halt_on_failure': value['haltOnFailure'],
         'halts_sequence': value['haltsSequence'],
+        'waiting_step': value['waitingStep'],
+        'scheduled_for': value['scheduledFor'] == null ? value['scheduledFor'] : (0, runtime_js_1.serializeDateTime)(value['scheduledFor']),
     };
 }

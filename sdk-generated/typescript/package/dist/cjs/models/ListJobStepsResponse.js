@@ -9,6 +9,7 @@ exports.ListJobStepsResponseFromJSON = ListJobStepsResponseFromJSON;
 exports.ListJobStepsResponseFromJSONTyped = ListJobStepsResponseFromJSONTyped;
 exports.ListJobStepsResponseToJSON = ListJobStepsResponseToJSON;
 exports.ListJobStepsResponseToJSONTyped = ListJobStepsResponseToJSONTyped;
+const Signal_js_1 = require("./Signal.js");
 const Step_js_1 = require("./Step.js");
 /**
  * Check if a given object implements the ListJobStepsResponse interface.
@@ -28,6 +29,7 @@ function ListJobStepsResponseFromJSONTyped(json, ignoreDiscriminator) {
     return {
         'steps': (json['steps'].map(Step_js_1.StepFromJSON)),
         'nextPageToken': json['next_page_token'] == null ? undefined : json['next_page_token'],
+        'pendingSignals': json['pending_signals'] == null ? undefined : (json['pending_signals'].map(Signal_js_1.SignalFromJSON)),
     };
 }
 function ListJobStepsResponseToJSON(json) {
@@ -40,5 +42,6 @@ function ListJobStepsResponseToJSONTyped(value, ignoreDiscriminator = false) {
     return {
         'steps': (value['steps'].map(Step_js_1.StepToJSON)),
         'next_page_token': value['nextPageToken'],
+        'pending_signals': value['pendingSignals'] == null ? undefined : (value['pendingSignals'].map(Signal_js_1.SignalToJSON)),
     };
 }

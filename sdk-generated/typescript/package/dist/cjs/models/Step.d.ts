@@ -41,6 +41,20 @@ export interface Step {
      * When this revision was saved.
      */
     savedAt: Date;
+    /**
+     * When a sleep ends, or a wait for a signal times out. Present only in a step that waitInStep saved.
+     */
+    wakeAt?: Date;
+    /**
+     * The state of a wait for a signal, and absent in other steps. If it is `received`, `value` is the signal's value. A wait stays `waiting`
+     * after `wake_at` until its handler resumes. Later releases may add values.
+     *
+     */
+    signal?: string;
+    /**
+     * The principal that sent the signal, if `signal` is `received`.
+     */
+    signalledBy?: string;
 }
 /**
  * Check if a given object implements the Step interface.

@@ -44,6 +44,9 @@ function StepFromJSONTyped(json, ignoreDiscriminator) {
         'attempts': json['attempts'],
         'holder': json['holder'],
         'savedAt': (json['saved_at'] == null ? json['saved_at'] : (0, runtime_js_1.parseDateTime)(json['saved_at'])),
+        'wakeAt': json['wake_at'] == null ? undefined : ((0, runtime_js_1.parseDateTime)(json['wake_at'])),
+        'signal': json['signal'] == null ? undefined : json['signal'],
+        'signalledBy': json['signalled_by'] == null ? undefined : json['signalled_by'],
     };
 }
 function StepToJSON(json) {
@@ -62,5 +65,8 @@ function StepToJSONTyped(value, ignoreDiscriminator = false) {
         'attempts': value['attempts'],
         'holder': value['holder'],
         'saved_at': value['savedAt'] == null ? value['savedAt'] : (0, runtime_js_1.serializeDateTime)(value['savedAt']),
+        'wake_at': value['wakeAt'] == null ? value['wakeAt'] : (0, runtime_js_1.serializeDateTime)(value['wakeAt']),
+        'signal': value['signal'],
+        'signalled_by': value['signalledBy'],
     };
 }

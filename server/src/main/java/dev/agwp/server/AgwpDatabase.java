@@ -15,6 +15,7 @@ import dev.agwp.server.job.graph.DependencyMapper;
 import dev.agwp.server.job.idempotency.RequestMapper;
 import dev.agwp.server.job.log.LogMapper;
 import dev.agwp.server.job.sequence.SequenceMapper;
+import dev.agwp.server.job.step.SignalMapper;
 import dev.agwp.server.job.step.StepMapper;
 import dev.agwp.server.job.store.AttemptErrorMapper;
 import dev.agwp.server.job.store.ClaimMapper;
@@ -129,7 +130,7 @@ public final class AgwpDatabase {
             LeaseMapper.class, IntegrationMapper.class, RemovedMapper.class, RetentionMapper.class, DatabaseMapper.class, ScheduleMapper.class,
             JobChangeMapper.class, DependencyMapper.class, WebhookMapper.class, BookmarkMapper.class, KeptKeyMapper.class, HistoryMapper.class,
             ArtifactMapper.class, ReuseMapper.class, GateMapper.class, RequestMapper.class, SequenceMapper.class, DeadlineMapper.class,
-            StepMapper.class, FairMapper.class, ParkingMapper.class,
+            StepMapper.class, SignalMapper.class, FairMapper.class, ParkingMapper.class,
             EnqueueMapper.class, StateMapper.class, AttemptErrorMapper.class, RemovalMapper.class, CountMapper.class, ContractMapper.class),
         Map.of(NewQueues.class, () -> new NewQueues(knownQueues), AfterCommit.class, AfterCommit::new, AuditLog.class, AuditLog::new,
             SettledPortion.class, SettledPortion::new, JobCounts.class, JobCounts::new, LateJobs.class, LateJobs::new));

@@ -143,9 +143,14 @@ public final class EnqueueJob {
         request.getConcurrencyKey(),
         request.getTraceparent() == null ? caller.traceparent() : request.getTraceparent(),
         labels(request.getLabels()),
-        JobOptions.of(request, sequence, parentId),
+        JobOptions.of(request, sequence, parentId, scheduled ? scheduledFor(request) : null),
         caller,
         writes.payloads().precheck(request.getQueue(), request.getType(), payload));
+  }
+
+  /** Only a run that a caller has requested has no run_at. */
+  private static Long scheduledFor(EnqueueJobRequest run) {
+    return run.getRunAt() == null ? Long.valueOf(System.currentTimeMillis()) : Timestamps.toMillis(run.getRunAt());
   }
 
   private static String labels(List<String> labels) {

@@ -94,7 +94,7 @@ public final class LostClaim {
   }
 
   /** Which of the two ends a job that is neither queued nor claimed has come to. */
-  static Reason ended(String state) {
+  public static Reason ended(String state) {
     return state.equals("cancelled") ? JOB_CANCELLED : JOB_ENDED;
   }
 }

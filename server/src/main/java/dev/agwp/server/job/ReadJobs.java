@@ -38,7 +38,10 @@ public final class ReadJobs {
       }
       found.accept(job);
       boolean halts = job.inSequence() && job.finishedAt() != null && !SequenceMapper.of(tx).haltingAmong(new Long[] {job.seq()}).isEmpty();
-      return job.toMessage().waitingFor(job.isQueued() ? ClaimMapper.of(tx).waitingFor(jobId) : null).haltsSequence(halts ? true : null);
+      String waitingFor = job.isQueued() ? ClaimMapper.of(tx).waitingFor(jobId) : null;
+      JobMapper.WaitingStep step = "run_at".equals(waitingFor) && job.attempts() > 0 ? JobMapper.of(tx).waitingStep(job) : null;
+      Job message = job.toMessage().haltsSequence(halts ? true : null);
+      return step == null ? message.waitingFor(waitingFor) : message.waitingFor(step.kind()).waitingStep(step.name());
     });
   }
 

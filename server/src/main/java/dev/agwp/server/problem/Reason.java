@@ -22,7 +22,8 @@ public enum Reason {
   SLOW_BODY,
   SUPERSEDED,
   CONTRACT_VIOLATION,
-  STALE_REVISION;
+  STALE_REVISION,
+  SIGNAL_TIMED_OUT;
 
   /** The reason as the contract writes it, for example {@code not_holder}. */
   public String word() {

@@ -23,7 +23,7 @@ import org.flywaydb.database.postgresql.PostgreSQLConfigurationExtension;
 /** The schema's version, and the migrations that advance it. Each migration is one transaction, so an interrupted upgrade can be resumed. */
 public final class Migrations {
   /** The number of the last migration. Numbers are consecutive. */
-  static final int NEWEST = 59;
+  static final int NEWEST = 60;
   /** The version of a database that has no schema, or whose history this role cannot read. */
   static final int NONE = 0;
   private static final String FOLDER = "dev/agwp/server/storage/migrations/";

@@ -39,7 +39,8 @@ public enum EventKind {
   JOB_STEP_SAVED,
   JOB_SKIPPED,
   CONTRACT_UPDATED,
-  CONTRACT_REMOVED;
+  CONTRACT_REMOVED,
+  JOB_SIGNALLED;
 
   /** The kind as the contract writes it, for example {@code job_claimed}. */
   public String word() {

@@ -134,6 +134,11 @@ internal fun filled(message: SetQueueContractRequest): SetQueueContractRequest =
   document = message.document.inPlainJson("document"),
 )
 
+internal fun filled(message: SignalJobRequest): SignalJobRequest = message.copy(
+  `value` = message.`value`?.inPlainJson("value"),
+  requestId = message.requestId ?: UUID.randomUUID().toString(),
+)
+
 internal fun filled(message: UpdateQueueRequest): UpdateQueueRequest = message.copy(
 )
 
@@ -146,4 +151,7 @@ internal fun filled(message: UpdateWebhookRequest): UpdateWebhookRequest = messa
 
 internal fun filled(message: Validation): Validation = message.copy(
   payload = message.payload?.inPlainJson("payload"),
+)
+
+internal fun filled(message: WaitInStepRequest): WaitInStepRequest = message.copy(
 )

@@ -1642,6 +1642,73 @@ open class Operations internal constructor(internal val transport: Transport) {
       .ofHolder())
 
   /**
+   * Send a signal to a job.
+   *
+   * Stores a named value with an unfinished job, and wakes the job if it waits for that name. A signal that arrives before the job waits is kept. Specify the job by `job_id`, or by `queue` and `unique_key`.  A job receives each name once. Sending the same name and value again returns the stored signal. A job can have 100 signals, with 1 MiB of values.
+   *
+   * If the response is lost, the request is retried only if it sets `request_id`.
+   *
+   * @param jobId The ID of the job, 1 to 64 characters.
+   * @param queue The queue of the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`.
+   * @param uniqueKey The unique key of an unfinished job in `queue`, 1 to 256 characters.
+   * @param name The name of the signal, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+   * @param `value` A JSON object of up to 64 KiB, which the handler receives as it is. In Protobuf, this field contains the UTF-8 bytes of the JSON object. An omitted value is stored as an empty object.
+   * @param requestId An idempotency key, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. A retry by the same principal returns the stored signal, even if the job has finished and another job has its unique key. The key is kept as long as the job.
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
+   * - `unauthenticated`:
+   * - `permission_denied`:
+   * - `invalid_argument`:
+   * - `not_found`:
+   * - `already_exists`:
+   * - `failed_precondition`:
+   * - `payload_too_large`:
+   */
+  suspend fun signalJob(name: kotlin.String, jobId: kotlin.String? = null, queue: kotlin.String? = null, uniqueKey: kotlin.String? = null, `value`: Map<String, Any?>? = null, requestId: kotlin.String? = null, ): Signal =
+    signalJob(SignalJobRequest(jobId = jobId, queue = queue, uniqueKey = uniqueKey, name = name, `value` = `value`?.withItsNulls(), requestId = requestId, ))
+
+  /** Send a signal to a job, using a request object. */
+  suspend fun signalJob(request: SignalJobRequest): Signal =
+    transport.carry(Call(Signal::class.java, "POST", "/v1/signals")
+      .operationId("signalJob")
+      .body(filled(request))
+      .repeatWith("request_id"))
+
+  /**
+   * Sleep, or wait for a signal.
+   *
+   * Saves a step with a wake time, and releases the claim until then without using an attempt. With `signal`, the job also wakes when signalJob sends it a signal of the step's name, and the wake time is the timeout. The call is fenced like a heartbeat.  Only the first call for a name sets the wake time. A later call, as from a later attempt, returns the stored step, and releases the claim again if the wait has not ended. Once `signal` of a step is `received` or `timed_out`, it never changes.
+   *
+   * If the response is lost, the request is retried automatically.
+   *
+   * @param jobId The `job_id` returned by enqueueJob, 1 to 64 characters of `A-Z a-z 0-9 _ -`.
+   * @param worker The worker label used to claim the job, 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+   * @param fencingToken The claim's fencing token: the job's `attempts` as returned by claimJob, 1 to 4294967295. If that claim is no longer current, the call returns `not_found` and changes nothing. A decimal string is also accepted.
+   * @param name The name of the step, unique within the job: 1 to 128 characters of `A-Z a-z 0-9 . _ : / @ -`.
+   * @param durationMilliseconds How long to wait, by the database's clock, 0 to 315360000000 milliseconds (3,650 days).
+   * @param until When to wake, at most 3,650 days from now. A time in the past ends the wait immediately.
+   * @param signal True waits for a signal with the step's name, and makes the wake time a timeout. Defaults to false.
+   * @throws LostClaimException when the caller does not hold the job
+   * @throws NoAnswerException when no response arrived; the request may have taken effect
+   * @throws AgwpException when the server rejected the request, with a code common to all operations or one of these:
+   * - `unauthenticated`:
+   * - `permission_denied`:
+   * - `invalid_argument`:
+   * - `not_found`:
+   * - `payload_too_large`:
+   */
+  suspend fun waitInStep(jobId: String, worker: kotlin.String, fencingToken: kotlin.Long, name: kotlin.String, durationMilliseconds: kotlin.Long? = null, until: java.time.OffsetDateTime? = null, signal: kotlin.Boolean? = null, ): SaveStepResponse =
+    waitInStep(jobId, WaitInStepRequest(worker = worker, fencingToken = fencingToken, name = name, durationMilliseconds = durationMilliseconds, until = until, signal = signal, ))
+
+  /** Sleep, or wait for a signal, using a request object. */
+  suspend fun waitInStep(jobId: String, request: WaitInStepRequest): SaveStepResponse =
+    transport.carry(Call(SaveStepResponse::class.java, "POST", "/v1/jobs/{job_id}/steps/wait", jobId)
+      .operationId("waitInStep")
+      .body(filled(request))
+      .repeatAlways()
+      .ofHolder())
+
+  /**
    * Get a webhook.
    *
    * Returns the webhook with its delivery position and last delivery error.

@@ -36,6 +36,15 @@ public interface StepMapper {
   /** Inserts the step with this number, or replaces the revision and value of the existing step. */
   StepRow save(@Param("job") JobRow job, @Param("step") NewStep step, @Param("number") int number);
 
+  /** Inserts a step that sleeps, or that waits for a signal if {@code signal} is not null. */
+  void addWait(@Param("job") JobRow job, @Param("name") String name, @Param("number") int number, @Param("savedAt") long savedAt,
+      @Param("wakeAt") long wakeAt, @Param("signal") @Nullable String signal);
+
+  void setSignal(@Param("step") StepRow step, @Param("signal") String signal);
+
+  /** Makes a released job wait until a time. */
+  JobRow delay(@Param("jobSeq") long jobSeq, @Param("wakeAt") long wakeAt);
+
   int addChildren(@Param("step") StepRow step, @Param("rows") List<Child> children);
 
   List<String> childIds(@Param("step") StepRow step);
@@ -47,6 +56,6 @@ public interface StepMapper {
   /** Makes a released job wait for its edges. */
   int block(@Param("jobSeq") long jobSeq);
 
-  /** Records that the job's claim, as the row has it, was released to wait for the children of this step. */
+  /** Records that the job's claim, as the row has it, was released to wait in this step. */
   int markReleased(@Param("job") JobRow job, @Param("name") String name);
 }

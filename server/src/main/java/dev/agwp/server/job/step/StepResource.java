@@ -24,19 +24,24 @@ import dev.agwp.server.message.FindStepResponse;
 import dev.agwp.server.message.ListJobStepsResponse;
 import dev.agwp.server.message.SaveStepRequest;
 import dev.agwp.server.message.SaveStepResponse;
+import dev.agwp.server.message.Signal;
+import dev.agwp.server.message.SignalJobRequest;
+import dev.agwp.server.message.WaitInStepRequest;
 import dev.agwp.server.problem.ApiException;
 import dev.agwp.server.problem.ErrorCode;
 import dev.agwp.server.problem.Reason;
 import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.storage.Transaction;
+import dev.agwp.server.storage.UniqueViolation;
 import jakarta.annotation.Nullable;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
-/** Saves and reads the steps of jobs. */
+/** Saves and reads the steps of jobs, and sends signals to jobs. */
 public final class StepResource implements StepsApi {
   private static final int PAGE_SIZE = 100;
   private static final String STEP_LIST = "steps:";
@@ -66,7 +71,7 @@ public final class StepResource implements StepsApi {
       boolean held = LogMapper.of(tx).lockHeldJob(List.of(call)) != null;
       JobRow job = visibleJob(tx, context, jobId);
       if (!held) {
-        return resentWait(tx, call, job, step);
+        return resentWait(tx, call, job, step.name(), stored -> step.waits() && stored.waits());
       }
       StepWriter writer = new StepWriter(tx, writes, call, job);
       StepRow stored = writer.save(step, enqueueChildren);
@@ -74,10 +79,33 @@ public final class StepResource implements StepsApi {
     });
   }
 
+  @Override
+  public SaveStepResponse waitInStep(RequestContext context, String jobId, WaitInStepRequest request) {
+    TimedWait wait = new TimedWait(request);
+    HolderCall call = holderCall(context, jobId, request.getWorker(), request.getFencingToken());
+    database.checkRoom(context.deadline());
+    return database.inTransaction(context.deadline(), tx -> {
+      boolean held = LogMapper.of(tx).lockHeldJob(List.of(call)) != null;
+      JobRow job = visibleJob(tx, context, jobId);
+      return held ? wait.apply(tx, writes, call, job) : resentWait(tx, call, job, request.getName(), wait::isKindOf);
+    });
+  }
+
+  @Override
+  public Signal signalJob(RequestContext context, SignalJobRequest request) {
+    SignalSender sender = new SignalSender(writes, context.caller(), request);
+    database.checkRoom(context.deadline());
+    try {
+      return database.inTransaction(context.deadline(), sender::send).toMessage();
+    } catch (UniqueViolation concurrentUse) {
+      throw SignalSender.requestIdInUse();
+    }
+  }
+
   /** A call that waits ends its own claim, so its retry is recognized by the step. */
-  private static SaveStepResponse resentWait(Transaction tx, HolderCall call, JobRow job, NewStep step) {
-    StepRow stored = StepMapper.of(tx).find(job.seq(), step.name());
-    if (stored == null || !step.waits() || !stored.hasReleased(call)) {
+  private static SaveStepResponse resentWait(Transaction tx, HolderCall call, JobRow job, String name, Predicate<StepRow> isSameKind) {
+    StepRow stored = StepMapper.of(tx).find(job.seq(), name);
+    if (stored == null || !isSameKind.test(stored) || !stored.hasReleased(call)) {
       throw LostClaim.rejection(tx, call);
     }
     return new SaveStepResponse().step(stored.toMessage(StepMapper.of(tx))).waiting(true);
@@ -123,9 +151,12 @@ public final class StepResource implements StepsApi {
     long afterNumber = pageToken == null ? 0 : PageToken.readNumber(pageToken, STEP_LIST);
     return database.browse(context.deadline(), tx -> {
       StepMapper mapper = StepMapper.of(tx);
-      List<StepRow> steps = mapper.list(visibleJob(tx, context, jobId).seq(), afterNumber, maxRows + 1);
+      long jobSeq = visibleJob(tx, context, jobId).seq();
+      List<StepRow> steps = mapper.list(jobSeq, afterNumber, maxRows + 1);
+      List<SignalRow> pending = pageToken == null ? SignalMapper.of(tx).pending(jobSeq) : List.of();
       int fit = Page.rowsThatFit(context.memory(), steps.stream().limit(maxRows).map(StepRow::messageBytes).toList());
       return new ListJobStepsResponse().steps(steps.stream().limit(fit).map(step -> step.toMessage(mapper)).toList())
+          .pendingSignals(pending.isEmpty() ? null : pending.stream().map(SignalRow::toMessage).toList())
           .nextPageToken(fit < steps.size() ? PageToken.of(STEP_LIST + steps.get(fit - 1).number()) : null);
     });
   }

@@ -45,6 +45,9 @@ final class StepWriter {
   /** Returns the stored step. Only the first call for a name calls {@code enqueueChildren}. */
   StepRow save(NewStep step, Function<Transaction, List<JobRow>> enqueueChildren) {
     StepRow stored = steps.find(job.seq(), step.name());
+    if (stored != null && stored.wakeAt() != null) {
+      throw stored.nameInUse();
+    }
     if (stored != null && stored.waits() != step.waits()) {
       throw new ApiException(INVALID_ARGUMENT, "wait must be " + stored.waits() + ", as in the stored step " + step.name() + "; use another name")
           .at("wait");
@@ -69,7 +72,7 @@ final class StepWriter {
     return saved;
   }
 
-  private static void checkLimit(long total, int limit, String unit) {
+  static void checkLimit(long total, int limit, String unit) {
     if (total > limit) {
       throw new ApiException(PAYLOAD_TOO_LARGE, "a job can have at most " + limit + " " + unit + "; move part of the work into child jobs");
     }

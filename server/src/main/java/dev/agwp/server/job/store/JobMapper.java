@@ -36,4 +36,10 @@ public interface JobMapper {
   List<String> endedAmong(@Param("names") String[] jobIds);
 
   List<JobQueueRow> queuesOf(@Param("names") String[] jobIds);
+
+  /** A step that waits for the end of a {@code sleep}, or for a {@code signal}. */
+  record WaitingStep(String name, String kind) {}
+
+  /** Returns the step that has delayed the job to its {@code run_at}, or null. */
+  WaitingStep waitingStep(@Param("job") JobRow job);
 }

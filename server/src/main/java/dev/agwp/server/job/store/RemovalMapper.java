@@ -50,6 +50,7 @@ public interface RemovalMapper {
     deleteArtifacts(seqs);
     deleteSteps(seqs);
     deleteChildren(seqs);
+    deleteSignals(seqs);
     deleteReusableResults(seqs);
   }
 
@@ -72,6 +73,8 @@ public interface RemovalMapper {
   void deleteArtifacts(@Param("ids") Long[] seqs);
 
   void deleteSteps(@Param("ids") Long[] seqs);
+
+  void deleteSignals(@Param("ids") Long[] seqs);
 
   void deleteChildren(@Param("ids") Long[] seqs);
 

@@ -76,6 +76,12 @@ public final class JobEvents {
         .with(Field.REQUEST_ID, call.requestId());
   }
 
+  public static Event signalled(Caller caller, JobHeader job, String name, String value, long atMs) {
+    return ofJob(EventKind.JOB_SIGNALLED, caller.principal(), caller.requestId(), job, atMs)
+        .with(Field.PAYLOAD_DIGEST, digest(value))
+        .with(Field.DETAIL, "signal=" + name);
+  }
+
   public static Event retried(Caller caller, JobHeader job) {
     return byCaller(EventKind.JOB_RETRIED, caller, job);
   }

@@ -80,7 +80,7 @@
   <sql id="lock_job" databaseId="postgresql">for update of job</sql>
   <sql id="lock_job" databaseId="sqlite"/>
 
-  <!-- After waiting for a lock, PostgreSQL reads only the job's row again, so a parent that has just begun to wait shows in blocked_by. -->
+  <!-- After waiting for a lock, PostgreSQL reads only the job's row again, so a job that has just begun to wait must show it there. -->
   <select id="lockUnfinished" resultType="dev.agwp.server.job.sequence.SequenceMapper$Unfinished" affectData="true" flushCache="true">
     with wanted as materialized (
       select value->>'queue' as wanted_queue, value->>'key' as wanted_key,
@@ -99,7 +99,7 @@
        order by seq + 0 desc
     )
     select queue, sequence_key as key, job_id,
-           state = 'claimed' or coalesce(blocked_by = 'children', false)
+           state = 'claimed' or coalesce(blocked_by = 'children', false) or has_waited is not null
              or (select 1 from job_step where job_step.seq = job.seq and released_attempts is not null limit 1) is not null as claimed,
            claimed_at is not null as started, burst_started_at
       from member cross join job

@@ -2,9 +2,19 @@
 <!DOCTYPE mapper PUBLIC "-//mybatis.org//DTD Mapper 3.0//EN" "https://mybatis.org/dtd/mybatis-3-mapper.dtd">
 <mapper namespace="dev.agwp.server.job.step.StepMapper">
 
-  <sql id="columns">seq as job_seq, name, number, revision, value, children, waits, attempts, holder, saved_at, released_attempts, released_by</sql>
+  <sql id="of_signal">from job_signal where job_signal.seq = job_step.seq and job_signal.name = job_step.name</sql>
 
-  <sql id="bytes_of_job">(select coalesce(sum(octet_length(value)), 0) from job_step where job_step.seq = job.seq)</sql>
+  <sql id="columns">
+    seq as job_seq, name, number, revision,
+    case when signal = 'received' then (select job_signal.value <include refid="of_signal"/>) else value end as value,
+    children, waits, attempts, holder, saved_at, released_attempts, released_by, wake_at, signal,
+    case when signal = 'received' then (select principal <include refid="of_signal"/>) end as signalled_by
+  </sql>
+
+  <sql id="bytes_of_job">
+    ((select coalesce(sum(octet_length(value)), 0) from job_step where job_step.seq = job.seq)
+     + (select coalesce(sum(octet_length(value)), 0) from job_signal where job_signal.seq = job.seq))
+  </sql>
 
   <select id="find" resultType="dev.agwp.server.job.step.StepRow">
     select <include refid="columns"/> from job_step where seq = #{jobSeq} and name = #{name}
@@ -40,6 +50,22 @@
         on conflict (seq, name) do update
        set revision = excluded.revision, value = excluded.value, attempts = excluded.attempts, holder = excluded.holder, saved_at = excluded.saved_at
     returning <include refid="columns"/>
+  </select>
+
+  <insert id="addWait">
+    insert into job_step (seq, name, number, revision, children, waits, attempts, holder, saved_at, wake_at, signal)
+    values (#{job.seq}, #{name}, #{number}, 0, 0, false, #{job.attempts}, #{job.claimedBy}, #{savedAt}, #{wakeAt}, #{signal,jdbcType=VARCHAR})
+  </insert>
+
+  <update id="setSignal">
+    update job_step set signal = #{signal} where seq = #{step.jobSeq} and name = #{step.name}
+  </update>
+
+  <select id="delay" resultType="dev.agwp.server.job.store.JobRow" affectData="true" flushCache="true">
+    update job
+       set run_at = #{wakeAt}, claimable = false, recheck_at = #{wakeAt}, has_waited = true
+     where seq = #{jobSeq}
+    returning <include refid="dev.agwp.server.job.store.JobMapper.columns"/>
   </select>
 
   <insert id="addChildren">

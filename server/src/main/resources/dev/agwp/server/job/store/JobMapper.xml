@@ -107,6 +107,16 @@
     select queue, unique_key, job_id from holder where job_id is not null
   </select>
 
+  <select id="waitingStep" resultType="dev.agwp.server.job.store.JobMapper$WaitingStep">
+    select name, case when signal is null then 'sleep' else 'signal' end as kind
+      from job_step
+     where seq = #{job.seq}
+       and wake_at = #{job.runAt}
+       and coalesce(signal, 'waiting') = 'waiting'
+     order by number desc
+     limit 1
+  </select>
+
   <select id="endedAmong" resultType="string">
     select job_id from job where <include refid="has_any_id"/> and state in ('succeeded', 'dead', 'cancelled')
   </select>

@@ -62,6 +62,10 @@
     delete from job_step where seq <include refid="dialect.is_among_ids"/>
   </delete>
 
+  <delete id="deleteSignals">
+    delete from job_signal where seq <include refid="dialect.is_among_ids"/>
+  </delete>
+
   <delete id="deleteChildren">
     delete from job_child where seq <include refid="dialect.is_among_ids"/>
   </delete>

@@ -58,7 +58,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param nextJob The job claimed by `claim_next`. Present only in the response to a call with `claim_next`, and only if a job was claimable. The other fields describe the original job before that claim. A failed job with no retry delay can be its own next job.
  * @param attestationKeyId The ID of the key that signed the stored attestation: `sha256:<64 lower-case hex digits>` of the public key (DER SubjectPublicKeyInfo). The server verified the signature on completion, against the keys of the holder's principal. Absent if the attestation is not signed with such a key, or is not a Statement about this job, its subjects and this claim.
  * @param concurrencyKey Jobs in the queue that share this key are claimed one at a time, or up to the queue's per-key limit.
- * @param waitingFor Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `halted` that an earlier job halts it, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
+ * @param waitingFor Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `halted` that an earlier job halts it, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. `sleep` and `signal` mean that the step `waiting_step` waits until `run_at`, or for its signal. Returned only by getJob, and absent if the job is claimable. Later releases may add values.
  * @param traceparent The trace in which the job was enqueued, in W3C Trace Context `traceparent` format. A worker that continues this trace appears in the same trace as the producer.
  * @param claimedAt When the most recent claim started. Absent if the job was never claimed, or if the time was not recorded.
  * @param labels The labels set by the producer, for filtering with listJobs.
@@ -86,6 +86,8 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param type The kind of work, by which a worker selects the handler. Absent if the producer did not set it.
  * @param haltOnFailure Whether the job halts its sequence if it dies or fails. Present only in the `sequence_mode` `wait`.
  * @param haltsSequence True while this dead or failed job halts its sequence, and absent otherwise. Returned only by getJob. End the halt with retryJob, rerunJob or skipJob.
+ * @param waitingStep The name of the step, and of its signal, if `waiting_for` is `sleep` or `signal`. Returned only by getJob.
+ * @param scheduledFor The time for which a schedule enqueued the job, or the time of the call to runSchedule. Retries and reruns keep it. Absent if no schedule enqueued the job.
  */
 
 
@@ -221,7 +223,7 @@ data class Job (
     @get:JsonProperty("concurrency_key")
     val concurrencyKey: kotlin.String? = null,
 
-    /* Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `halted` that an earlier job halts it, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. Returned only by getJob, and absent if the job is claimable. Later releases may add values.  */
+    /* Why a queued job cannot be claimed yet: a dependency in `after` has not passed, `run_at` is in the future, the queue is `paused`, or a limit has been reached (the queue's `concurrency_limit` or `rate_limit`, or the limit for the job's `concurrency_key`). `sequence` means that an earlier job of the `sequence_key` has not finished, `halted` that an earlier job halts it, `children` that a step's children have not finished, and `rate_limit_per_key` that the job's key has reached that limit. `sleep` and `signal` mean that the step `waiting_step` waits until `run_at`, or for its signal. Returned only by getJob, and absent if the job is claimable. Later releases may add values.  */
     @param:JsonProperty("waiting_for")
     @get:JsonProperty("waiting_for")
     val waitingFor: kotlin.String? = null,
@@ -359,7 +361,17 @@ data class Job (
     /* True while this dead or failed job halts its sequence, and absent otherwise. Returned only by getJob. End the halt with retryJob, rerunJob or skipJob.  */
     @param:JsonProperty("halts_sequence")
     @get:JsonProperty("halts_sequence")
-    val haltsSequence: kotlin.Boolean? = null
+    val haltsSequence: kotlin.Boolean? = null,
+
+    /* The name of the step, and of its signal, if `waiting_for` is `sleep` or `signal`. Returned only by getJob. */
+    @param:JsonProperty("waiting_step")
+    @get:JsonProperty("waiting_step")
+    val waitingStep: kotlin.String? = null,
+
+    /* The time for which a schedule enqueued the job, or the time of the call to runSchedule. Retries and reruns keep it. Absent if no schedule enqueued the job.  */
+    @param:JsonProperty("scheduled_for")
+    @get:JsonProperty("scheduled_for")
+    val scheduledFor: java.time.OffsetDateTime? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
 

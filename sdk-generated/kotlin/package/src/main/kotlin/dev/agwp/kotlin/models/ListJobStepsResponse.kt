@@ -25,6 +25,7 @@
 
 package dev.agwp.kotlin.models
 
+import dev.agwp.kotlin.models.Signal
 import dev.agwp.kotlin.models.Step
 
 import com.fasterxml.jackson.annotation.JsonProperty
@@ -34,6 +35,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  *
  * @param steps The steps on this page, in the order in which they were first saved.
  * @param nextPageToken Pass this value as `page_token` to get the next page. Absent on the last page.
+ * @param pendingSignals The signals that no step has received yet, oldest first. Present only on the first page, if there are any.
  */
 
 
@@ -47,7 +49,12 @@ data class ListJobStepsResponse (
     /* Pass this value as `page_token` to get the next page. Absent on the last page. */
     @param:JsonProperty("next_page_token")
     @get:JsonProperty("next_page_token")
-    val nextPageToken: kotlin.String? = null
+    val nextPageToken: kotlin.String? = null,
+
+    /* The signals that no step has received yet, oldest first. Present only on the first page, if there are any. */
+    @param:JsonProperty("pending_signals")
+    @get:JsonProperty("pending_signals")
+    val pendingSignals: kotlin.collections.List<Signal>? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
 

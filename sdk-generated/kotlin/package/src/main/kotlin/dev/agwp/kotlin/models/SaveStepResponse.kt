@@ -33,7 +33,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * The result of saving a step.
  *
  * @param step The stored step, which an earlier call may have saved.
- * @param waiting True if the claim has been released to wait for the children. The worker must stop the attempt and report nothing.
+ * @param waiting True if the claim has been released to wait. The worker must stop the attempt and report nothing.
  */
 
 
@@ -44,7 +44,7 @@ data class SaveStepResponse (
     @get:JsonProperty("step")
     val step: Step,
 
-    /* True if the claim has been released to wait for the children. The worker must stop the attempt and report nothing. */
+    /* True if the claim has been released to wait. The worker must stop the attempt and report nothing. */
     @param:JsonProperty("waiting")
     @get:JsonProperty("waiting")
     val waiting: kotlin.Boolean

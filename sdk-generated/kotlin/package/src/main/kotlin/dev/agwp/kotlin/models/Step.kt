@@ -39,6 +39,9 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param savedAt When this revision was saved.
  * @param `value` The value as the holder sent it, or absent if it sent none. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
  * @param children The `job_id` of each child, in request order. Absent if the step has no children.
+ * @param wakeAt When a sleep ends, or a wait for a signal times out. Present only in a step that waitInStep saved.
+ * @param signal The state of a wait for a signal, and absent in other steps. If it is `received`, `value` is the signal's value. A wait stays `waiting` after `wake_at` until its handler resumes. Later releases may add values.
+ * @param signalledBy The principal that sent the signal, if `signal` is `received`.
  */
 
 
@@ -82,7 +85,22 @@ data class Step (
     /* The `job_id` of each child, in request order. Absent if the step has no children. */
     @param:JsonProperty("children")
     @get:JsonProperty("children")
-    val children: kotlin.collections.List<kotlin.String>? = null
+    val children: kotlin.collections.List<kotlin.String>? = null,
+
+    /* When a sleep ends, or a wait for a signal times out. Present only in a step that waitInStep saved. */
+    @param:JsonProperty("wake_at")
+    @get:JsonProperty("wake_at")
+    val wakeAt: java.time.OffsetDateTime? = null,
+
+    /* The state of a wait for a signal, and absent in other steps. If it is `received`, `value` is the signal's value. A wait stays `waiting` after `wake_at` until its handler resumes. Later releases may add values.  */
+    @param:JsonProperty("signal")
+    @get:JsonProperty("signal")
+    val signal: kotlin.String? = null,
+
+    /* The principal that sent the signal, if `signal` is `received`. */
+    @param:JsonProperty("signalled_by")
+    @get:JsonProperty("signalled_by")
+    val signalledBy: kotlin.String? = null
 
 ) : dev.agwp.kotlin.Message<String, kotlin.Any>() {
 
