@@ -4,6 +4,7 @@ mod by_name;
 mod sample;
 mod steps;
 mod typed;
+mod waits;
 mod warnings;
 mod wire;
 
@@ -60,6 +61,8 @@ struct Order {
     delay_seconds: u64,
     #[serde(skip)]
     step: Option<steps::Command>,
+    #[serde(skip)]
+    wait: Option<waits::Command>,
 
     operation: String,
     path: Vec<String>,
@@ -107,9 +110,12 @@ impl Driver {
         if matches!(order.what.as_str(), "step" | "children" | "step_beside_children") {
             order.step = Some(serde_json::from_str(line)?);
         }
+        if matches!(order.what.as_str(), "sleep" | "wait_for_signal") {
+            order.wait = Some(serde_json::from_str(line)?);
+        }
         match order.what.as_str() {
             "start" => self.start(&order)?,
-            "finish" | "postpone" | "progress" | "log" | "burn" | "step" | "children" | "step_beside_children" => {
+            "finish" | "postpone" | "progress" | "log" | "burn" | "step" | "children" | "step_beside_children" | "sleep" | "wait_for_signal" => {
                 // The handler may have been stopped since the order was given.
                 if let Some(handler) = self.handlers.lock().unwrap().get(&order.job_id) {
                     handler.send(order).ok();
@@ -117,9 +123,8 @@ impl Driver {
             }
             "close" => drop(self.close()),
             "call" => drop(tokio::spawn(async move { tell(call(&order).await) })),
-            "enqueue_sum" | "enqueue_sample" | "enqueue_named" | "await_job" | "await_result" | "sign" | "verify" => {
-                drop(tokio::spawn(serde_json::from_str::<typed::Command>(line)?.answer(order.id)))
-            }
+            "enqueue_sum" | "enqueue_sample" | "enqueue_named" | "await_job" | "await_result" | "sign" | "verify" | "send_signal"
+            | "schedule_sum" => drop(tokio::spawn(serde_json::from_str::<typed::Command>(line)?.answer(order.id))),
             "serve" => Handle::current().block_on(serde_json::from_str::<typed::Command>(line)?.answer(order.id)),
             "clock" => tell(json!({"event": "clock", "id": order.id, "now_ms": Timestamp::now().as_millisecond()})),
             other => return Err(format!("unknown command {other}").into()),
@@ -183,14 +188,17 @@ struct TellsOfStop(ClaimedJob);
 
 impl Drop for TellsOfStop {
     fn drop(&mut self) {
-        if self.0.cancellation().is_some_and(|why| why != Cancellation::WaitingForChildren) {
+        if self.0.cancellation().is_some_and(|why| !matches!(why, Cancellation::WaitingForChildren | Cancellation::Waiting)) {
             tell(json!({"event": "stopped", "job_id": self.0.id()}));
         }
     }
 }
 
 async fn handle(job: ClaimedJob, handlers: Handlers, stubborn: bool, blocking: bool, quick: bool) -> Result<Outcome, BoxError> {
-    let claimed = json!({"event": "claimed", "job_id": job.id(), "attempts": job.attempts(), "fencing_token": job.fencing_token()});
+    let mut claimed = json!({"event": "claimed", "job_id": job.id(), "attempts": job.attempts(), "fencing_token": job.fencing_token()});
+    if let Some(time) = job.scheduled_for() {
+        claimed["scheduled_for_ms"] = time.as_millisecond().into();
+    }
     if quick && job.payload::<Value>()?["hold"] != true {
         tell(claimed);
         return Ok(Outcome::passed(""));
@@ -223,6 +231,11 @@ async fn until_finished(job: ClaimedJob, mut orders: mpsc::UnboundedReceiver<Ord
                 let command = order.step.ok_or("no step")?;
                 if let Err(waiting) = command.children(&job).await {
                     return if command.swallow { Ok(Outcome::passed("")) } else { Err(waiting.into()) };
+                }
+            }
+            "sleep" | "wait_for_signal" => {
+                if let Some(outcome) = order.wait.ok_or("no wait")?.run(&job).await? {
+                    return Ok(outcome);
                 }
             }
             _ => return outcome(order),

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use agwp::attestation::{Envelope, JobStatement, SigningKey, VerificationKey};
+use agwp::models::UpdateScheduleRequest;
 use agwp::{
     BoxError, ClaimedJob, Client, Error, Failed, IntoOutcome, JobType, JobTypeWithResult, Next, Outcome, Router, TypedOutcome, Verdict, Worker,
 };
@@ -52,14 +53,73 @@ struct Script {
 #[derive(Deserialize)]
 #[serde(tag = "do", rename_all = "snake_case")]
 pub(crate) enum Command {
-    EnqueueSum { server: String, queue: String, a: i64, b: i64, priority: Option<i32>, via: Option<String> },
-    EnqueueSample { server: String, queue: String, strict: bool, field: String, value: String },
-    AwaitJob { server: String, job_id: String, timeout_seconds: u64 },
-    EnqueueNamed { server: String, queue: String, r#type: Named, a: i64, b: i64 },
-    AwaitResult { server: String, queue: String, r#type: Named, job_id: String, timeout_seconds: u64 },
-    Sign { statement: String, key: String },
-    Verify { envelope: String, key: String },
-    Serve { server: String, sum_queue: String, script_queue: String, sample_queue: String, wire_queue: Option<String>, grace_seconds: f64 },
+    EnqueueSum {
+        server: String,
+        queue: String,
+        a: i64,
+        b: i64,
+        priority: Option<i32>,
+        via: Option<String>,
+    },
+    EnqueueSample {
+        server: String,
+        queue: String,
+        strict: bool,
+        field: String,
+        value: String,
+    },
+    AwaitJob {
+        server: String,
+        job_id: String,
+        timeout_seconds: u64,
+    },
+    EnqueueNamed {
+        server: String,
+        queue: String,
+        r#type: Named,
+        a: i64,
+        b: i64,
+    },
+    AwaitResult {
+        server: String,
+        queue: String,
+        r#type: Named,
+        job_id: String,
+        timeout_seconds: u64,
+    },
+    SendSignal {
+        server: String,
+        name: String,
+        quotient: i64,
+        remainder: i64,
+        job_id: Option<String>,
+        queue: Option<String>,
+        unique_key: Option<String>,
+    },
+    ScheduleSum {
+        server: String,
+        queue: String,
+        schedule: String,
+        cron: String,
+        a: i64,
+        b: i64,
+    },
+    Sign {
+        statement: String,
+        key: String,
+    },
+    Verify {
+        envelope: String,
+        key: String,
+    },
+    Serve {
+        server: String,
+        sum_queue: String,
+        script_queue: String,
+        sample_queue: String,
+        wire_queue: Option<String>,
+        grace_seconds: f64,
+    },
 }
 
 impl Command {
@@ -116,6 +176,19 @@ impl Command {
                     Named::Product => result_body(client.await_result(&PRODUCT.with_queue(queue), job_id, timeout).await)?,
                     Named::Quotient => result_body(client.await_result(&QUOTIENT.with_queue(queue), job_id, timeout).await)?,
                 }
+            }
+            Self::SendSignal { server, name, quotient, remainder, job_id, queue, unique_key } => {
+                let (client, value) = (Client::new(server)?, Division { quotient, remainder });
+                let signal = match (job_id, queue.zip(unique_key)) {
+                    (Some(job_id), _) => client.send_signal(job_id, &name, &value).await?,
+                    (None, Some((queue, key))) => client.send_signal_by_key(queue, key, &name, &value).await?,
+                    (None, None) => return Err("job_id is required, or else queue and unique_key".into()),
+                };
+                json!({"job_id": signal.job_id})
+            }
+            Self::ScheduleSum { server, queue, schedule, cron, a, b } => {
+                let request = UpdateScheduleRequest::new().cron(cron).job(SUM.with_queue(queue).schedule_template(&Sum { a, b })?);
+                json!({"schedule": Client::new(server)?.update_schedule(schedule, request).await?.schedule})
             }
             Self::Sign { statement, key } => json!({"envelope": Envelope::sign(statement, &SigningKey::from_pem(key)?).to_json()}),
             Self::Verify { envelope, key } => json!({"signed": Envelope::from_json(envelope)?.is_signed_by(&VerificationKey::from_pem(key)?)}),

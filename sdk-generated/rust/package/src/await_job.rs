@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde::de::DeserializeOwned;
 use tokio::time::{Instant, sleep};
 
-use crate::models::{Job, JobOutcome};
+use crate::models::{Job, JobOutcome, JobState, SequenceMode};
 use crate::throttle::Throttle;
 use crate::{Client, Error, JobTypeWithResult, Refusal, job_result};
 
@@ -23,13 +23,18 @@ impl Client {
     ///
     /// Those of [`get_job`](Self::get_job), if the server rejects the request or is still unreachable when the timeout has passed.
     pub async fn await_job(&self, job_id: impl AsRef<str>, timeout: Duration) -> Result<Job, Error> {
+        self.read_job(job_id.as_ref(), timeout, LONG_POLL_MAX).await
+    }
+
+    /// Retries transient errors until the timeout. Waits for the job to finish, unless `poll_max` is zero.
+    async fn read_job(&self, job_id: &str, timeout: Duration, poll_max: Duration) -> Result<Job, Error> {
         let start = Instant::now();
         let remaining = || timeout.saturating_sub(start.elapsed());
         let unreachable = Throttle::default();
         loop {
-            let wait = Duration::from_secs_f64(remaining().min(LONG_POLL_MAX).as_secs_f64().round());
+            let wait = Duration::from_secs_f64(remaining().min(poll_max).as_secs_f64().round());
             let sent = Instant::now();
-            let job = match self.get_job(job_id.as_ref()).wait_seconds(wait.as_secs() as i32).await {
+            let job = match self.get_job(job_id).wait_seconds(wait.as_secs() as i32).await {
                 // A proxy has no route while its servers are replaced.
                 Err(error) if !remaining().is_zero() && (error.is_transient() || error.refusal().is_some_and(Refusal::is_page_of_proxy)) => {
                     unreachable.warn_unreachable(&error);
@@ -49,6 +54,9 @@ impl Client {
 
     /// Waits like [`await_job`](Self::await_job), and returns the decoded result of the job.
     ///
+    /// If a later job with the sequence mode `replace` has cancelled the job, as in a debounce, the call follows to that job, and so on within
+    /// the one timeout. An error holds the last job that was followed.
+    ///
     /// # Errors
     ///
     /// - [`Error::InvalidResult`] if the job has another type, whatever its state, or if its result does not decode.
@@ -59,7 +67,21 @@ impl Client {
     where
         R: DeserializeOwned,
     {
-        job_type.result_of(&self.await_job(job_id, timeout).await?)
+        let start = Instant::now();
+        let remaining = || timeout.saturating_sub(start.elapsed());
+        let mut job = self.await_job(job_id, timeout).await?;
+        while job.state == JobState::Cancelled && job.r#type.as_deref() == job_type.name() {
+            let Some(successor_id) = &job.superseded_by else { break };
+            let successor = self.read_job(successor_id, remaining(), Duration::ZERO).await?;
+            if successor.sequence_mode != Some(SequenceMode::Replace) {
+                break;
+            }
+            job = successor;
+            if job.finished_at.is_none() && job.r#type.as_deref() == job_type.name() {
+                job = self.await_job(&job.job_id, remaining()).await?;
+            }
+        }
+        job_type.result_of(&job)
     }
 }
 

@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use crate::IgnoredFields;
 use crate::models::{Code, FieldError, Job, JobResult, JobState, Reason};
 use crate::server_support::is_too_old;
+use crate::{IgnoredFields, SignalError};
 
 const RETRY_AFTER_MAX: Duration = Duration::from_secs(10);
 
@@ -51,6 +51,13 @@ pub enum Error {
     InvalidResult(Box<Job>, String),
     /// The server applied the request without fields that it does not know. Do not retry the call; upgrade the server.
     IgnoredFields(Box<IgnoredFields>),
+    /// A [sleep](crate::ClaimedJob::sleep) or a [wait for a signal](crate::ClaimedJob::wait_for_signal) has released the claim. This is not a
+    /// failure; return it from the handler.
+    Waiting,
+    /// The wait for a signal timed out. If the handler returns this error, the job becomes dead with the reason `signal_timeout`.
+    SignalTimeout(SignalError),
+    /// A signal's value does not decode. If the handler returns this error, the job becomes dead with the reason `invalid_signal`.
+    InvalidSignal(SignalError),
 }
 
 /// What the server said when it refused a call.
@@ -191,6 +198,8 @@ impl fmt::Display for Error {
             Self::IgnoredFields(ignored) => return write!(to, "{ignored}"),
             Self::LostLease(why) => return write!(to, "the file lease was lost: {why}"),
             Self::WaitingForChildren => "the job waits for its children",
+            Self::Waiting => "the job sleeps or waits for a signal",
+            Self::SignalTimeout(signal) | Self::InvalidSignal(signal) => &signal.message,
             Self::UnfencedServer => {
                 "the server does not say that it checks fencing tokens (fencing_enforced); \
                  what it gave was handed back. Upgrade the server, or work without require_fencing"
@@ -228,6 +237,7 @@ impl std::error::Error for Error {
     fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
         match self {
             Self::NoAnswer(NoAnswer { cause: Some(cause), .. }) => Some(cause.as_ref()),
+            Self::SignalTimeout(signal) | Self::InvalidSignal(signal) => Some(signal),
             _ => None,
         }
     }

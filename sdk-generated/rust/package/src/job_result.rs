@@ -54,10 +54,15 @@ pub(crate) fn encode(value: &impl Serialize) -> serde_json::Result<Option<Object
 
 /// Reverses [`encode`]. If `R` accepts both `{"value": 1}` and `1`, the object wins; the worker rejects a value that this would change.
 pub(crate) fn decode<R: DeserializeOwned>(result: Option<&Object>) -> serde_json::Result<R> {
-    let Some(result) = result else { return decode::from_str("result", "null") };
-    decode::from_str("result", result.as_str()).or_else(|why| {
+    decode_at("result", result)
+}
+
+/// Like [`decode()`], with another root for the paths in errors.
+pub(crate) fn decode_at<R: DeserializeOwned>(root: &str, result: Option<&Object>) -> serde_json::Result<R> {
+    let Some(result) = result else { return decode::from_str(root, "null") };
+    decode::from_str(root, result.as_str()).or_else(|why| {
         let members: BTreeMap<String, Object> = result.parse()?;
-        decode::from_str("result.value", members.get("value").filter(|_| members.len() == 1).ok_or(why)?.as_str())
+        decode::from_str(&format!("{root}.value"), members.get("value").filter(|_| members.len() == 1).ok_or(why)?.as_str())
     })
 }
 

@@ -126,6 +126,26 @@ impl<P: Serialize> JobType<P> {
         Ok(EnqueueJobRequest { r#type: self.name.map(String::from), ..request.payload(json) })
     }
 
+    /// Builds the `job` of a request for [`Client::update_schedule`]. It has the type's defaults, except for the fields that a schedule rejects:
+    /// `run_at`, `delay_seconds`, `max_delay_seconds`, `start_by`, `request_id`, `sequence_version`, `name` and `after`.
+    ///
+    /// # Errors
+    ///
+    /// Those of [`request`](Self::request).
+    pub fn schedule_template(&self, payload: &P) -> Result<EnqueueJobRequest, Error> {
+        Ok(EnqueueJobRequest {
+            run_at: None,
+            delay_seconds: None,
+            max_delay_seconds: None,
+            start_by: None,
+            request_id: None,
+            sequence_version: None,
+            name: None,
+            after: None,
+            ..self.request(payload)?
+        })
+    }
+
     /// Returns the JSON for the `request` column of an outbox row, which `agwp-server relay` enqueues after your transaction commits. `overrides`
     /// changes the request, as in `|job| job.sequence_key("order-42")`; pass `|job| job` to keep the defaults.
     ///

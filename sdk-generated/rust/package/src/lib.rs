@@ -26,6 +26,7 @@ mod portable;
 mod round_trip;
 mod server_limits;
 mod server_support;
+mod signal;
 pub mod testing;
 mod throttle;
 mod token;
@@ -47,6 +48,7 @@ pub use models::{Code, Reason};
 pub use object::Object;
 pub use paged::Paged;
 pub use portable::{Base64, IsoDuration};
+pub use signal::SignalError;
 pub use worker::{
     Cancellation, ClaimedJob, Event, Failed, IntoOutcome, LogWriter, Next, Outcome, Router, TypedOutcome, Verdict, Worker, WorkerBuilder,
 };

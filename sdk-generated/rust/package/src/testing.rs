@@ -14,7 +14,7 @@ use tokio::sync::oneshot;
 pub use self::recording::RecordingClient;
 use crate::message::request_id;
 use crate::models::{EnqueueJobRequest, Job};
-pub use crate::worker::test_job::{TestJob, TestRun};
+pub use crate::worker::test_job::{TestJob, TestRun, TestSleep};
 use crate::{BoxError, ClaimedJob, Client, Error, Outcome, Worker};
 
 const JAR: &str = "AGWP_SERVER_JAR";

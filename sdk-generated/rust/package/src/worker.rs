@@ -18,6 +18,7 @@ pub(crate) mod test_job;
 mod test_steps;
 mod typed;
 mod typed_outcome;
+mod waits;
 mod watchdog;
 mod window;
 
@@ -205,7 +206,7 @@ where
                 // A runtime that is shutting down has cancelled what the handler awaited, which is no fault of the job. It cancels this too.
                 tokio::task::yield_now().await;
             }
-            ended.inspect_err(stack_trace::write_error).map_err(|error| with_causes(&error))
+            ended.inspect_err(stack_trace::write_error).or_else(waits::dead_after_signal_error).map_err(|error| with_causes(&error))
         };
         runtime.spawn(stack_trace::LOG.scope(log, work).instrument(span))
     })

@@ -13,7 +13,7 @@ use super::steps::{StepStore, Steps};
 use crate::error::in_range;
 use crate::models::{HeartbeatJobRequest, Job};
 use crate::server_limits::TEXT_CHARS_MAX;
-use crate::{Code, Error, Object, Reason, Refusal, decode, mask};
+use crate::{Code, Error, Object, Reason, Refusal, Timestamp, decode, mask};
 
 /// A job that this worker holds. A clone is cheap.
 ///
@@ -36,6 +36,8 @@ pub enum Cancellation {
     WorkerClosed,
     /// [`ClaimedJob::children`] has released the claim. Another attempt may start, so touch nothing outside any more.
     WaitingForChildren,
+    /// A sleep or a wait for a signal has released the claim. Another attempt may start, so touch nothing outside any more.
+    Waiting,
 }
 
 impl ClaimedJob {
@@ -71,6 +73,12 @@ impl ClaimedJob {
     #[must_use]
     pub fn fencing_token(&self) -> u64 {
         self.claim.fencing_token()
+    }
+
+    /// The time for which a schedule enqueued the job, which is the same in every attempt. `None` for a job without a schedule.
+    #[must_use]
+    pub fn scheduled_for(&self) -> Option<Timestamp> {
+        self.job().scheduled_for
     }
 
     /// Says how far the work is, 0 to 100 percent, and what it is doing, for people, at most 4096 characters; empty leaves the last message. It is
@@ -226,7 +234,7 @@ impl Claim {
         self.cancellation.subscribe().wait_for(Option::is_some).await.ok();
     }
 
-    /// Waits until the claim is lost or released for children.
+    /// Waits until the claim is lost or released to wait.
     pub(super) async fn lost(&self) {
         self.cancellation.subscribe().wait_for(|why| why.is_some_and(|why| why != Cancellation::WorkerClosed)).await.ok();
     }
@@ -285,23 +293,24 @@ impl Claim {
     }
 
     /// Ends the claim as a loss does, except that the listener receives a release.
-    pub(super) fn wait_for_children(&self) {
+    pub(super) fn release_to_wait(&self, why: Cancellation) {
         let mut now = lock(&self.now);
         if matches!(now.state, State::Held) {
-            now.state = State::Lost("it waits for its children".into());
+            now.state = State::Lost("it was released to wait".into());
             self.log.close();
-            self.cancel(Cancellation::WaitingForChildren);
+            self.cancel(why);
         }
     }
 
     pub(super) fn is_waiting(&self) -> bool {
-        *self.cancellation.borrow() == Some(Cancellation::WaitingForChildren)
+        matches!(*self.cancellation.borrow(), Some(Cancellation::WaitingForChildren | Cancellation::Waiting))
     }
 
     pub(super) fn check_held(&self) -> Result<(), Error> {
         match &lock(&self.now).state {
             State::Held => Ok(()),
             State::Ending => Err(Error::Invalid("the handler has already returned".into())),
+            State::Lost(_) if *self.cancellation.borrow() == Some(Cancellation::Waiting) => Err(Error::Waiting),
             State::Lost(_) if self.is_waiting() => Err(Error::WaitingForChildren),
             State::Lost(why) => Err(Error::LostClaim(Box::new(Refusal {
                 code: Code::NotFound,

@@ -158,7 +158,7 @@ impl Router {
 
 impl Next {
     /// Runs the remaining middleware, decodes the payload and runs the handler. A [`Failed`] error is returned as a failed outcome,
-    /// and [`Error::WaitingForChildren`](crate::Error::WaitingForChildren) as a postponement.
+    /// and [`Error::WaitingForChildren`](crate::Error::WaitingForChildren) or [`Error::Waiting`](crate::Error::Waiting) as a postponement.
     ///
     /// # Errors
     ///

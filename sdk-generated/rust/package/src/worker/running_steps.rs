@@ -13,7 +13,7 @@ pub(super) struct RunningSteps(watch::Sender<Names>);
 #[derive(Debug, Default)]
 struct Names {
     running: Vec<String>,
-    /// The running steps whose functions are in a call of `children`. To wait for one of these would deadlock.
+    /// The running steps whose functions are in a call that may release the claim. To wait for one of these would deadlock.
     calling_children: Vec<String>,
 }
 

@@ -11,17 +11,17 @@ use serde::{Deserialize, Serialize};
 use tokio::time::sleep;
 
 use super::children::{Identity, in_request_order};
-use super::claim::{Claim, ClaimedJob};
+use super::claim::{Cancellation, Claim, ClaimedJob};
 use super::running_steps::{self, RunningSteps};
 use super::test_steps::TestSteps;
 use super::{Outcome, lock, log};
 use crate::error::check_name;
-use crate::models::{EnqueueJobRequest, FindStepRequest, FindStepResponse, Job, SaveStepRequest, SaveStepResponse, Step};
+use crate::models::{EnqueueJobRequest, FindStepRequest, FindStepResponse, Job, SaveStepRequest, SaveStepResponse, Step, WaitInStepRequest};
 use crate::transport::up_to;
 use crate::{Client, Error, Object, Refusal, decode, round_trip, server_limits};
 
 const RETRY_PAUSE_MAX: Duration = Duration::from_secs(1);
-const INVALID_STEP: &str = "invalid_step";
+pub(super) const INVALID_STEP: &str = "invalid_step";
 
 #[derive(Debug)]
 pub(super) enum StepStore {
@@ -33,7 +33,7 @@ pub(super) enum StepStore {
 #[derive(Debug)]
 pub(super) struct Steps {
     pub(super) store: StepStore,
-    label: String,
+    pub(super) label: String,
     /// Allows one request at a time, so that no request mistakes the release by another for a lost claim.
     turn: tokio::sync::Mutex<()>,
     may_release: AtomicBool,
@@ -49,7 +49,7 @@ struct StepValue {
 }
 
 /// Also runs if a future is dropped or panics.
-struct OnDrop<F: FnMut()>(F);
+pub(super) struct OnDrop<F: FnMut()>(F);
 
 impl<F: FnMut()> Drop for OnDrop<F> {
     fn drop(&mut self) {
@@ -114,7 +114,7 @@ impl ClaimedJob {
         let reservation = steps.reserve(name)?;
         let request = steps.request(claim, name).jobs(jobs).wait(true);
         let requested: Vec<_> = request.jobs.iter().flatten().map(Identity::of).collect();
-        if steps.save_children(claim, request).await?.waiting {
+        if steps.when_release_is_allowed(claim, steps.save(claim, request)).await?.waiting {
             return Err(Error::WaitingForChildren);
         }
         let mut page = steps.find(claim, name, None).await?;
@@ -143,6 +143,9 @@ fn stored_value<T: DeserializeOwned>(step: &Step) -> Result<T, String> {
     if step.wait {
         return Err(format!("step {} has no value, because an earlier attempt used the name for children", step.name));
     }
+    if step.wake_at.is_some() {
+        return Err(format!("step {} has no value, because an earlier attempt used the name for a sleep or a signal", step.name));
+    }
     serde_json::from_str(step.value.as_ref().map_or("{}", Object::as_str))
         .and_then(|StepValue { value }| decode::from_str("value", value.as_ref().map_or("null", Object::as_str)))
         .map_err(|why| format!("the stored value of step {} does not decode: {why}", step.name))
@@ -167,7 +170,7 @@ impl Steps {
     }
 
     /// Records a fatal error, unless there is an earlier one.
-    fn fail(&self, reason: &'static str, message: String) -> Error {
+    pub(super) fn fail(&self, reason: &'static str, message: String) -> Error {
         self.fatal.get_or_init(|| (reason, message.clone()));
         Error::InvalidStep(message)
     }
@@ -176,13 +179,13 @@ impl Steps {
         self.fatal.get().map_or(Ok(()), |(_, message)| Err(Error::InvalidStep(message.clone())))
     }
 
-    /// Whether a step that waits for children is being saved.
+    /// Whether a step that may release the claim is being saved.
     pub(super) fn may_release(&self) -> bool {
         self.may_release.load(Ordering::SeqCst)
     }
 
     /// Dropping the result frees the name again.
-    fn reserve<'a>(&'a self, name: &'a str) -> Result<OnDrop<impl FnMut() + 'a>, Error> {
+    pub(super) fn reserve<'a>(&'a self, name: &'a str) -> Result<OnDrop<impl FnMut() + 'a>, Error> {
         self.check_not_fatal()?;
         check_name("a step name", name, ". _ : / @ -")?;
         if !lock(&self.used_names).insert(name.to_owned()) {
@@ -210,7 +213,7 @@ impl Steps {
     }
 
     /// Saves a step that may release the claim, once no other step is running.
-    async fn save_children(&self, claim: &Claim, request: SaveStepRequest) -> Result<SaveStepResponse, Error> {
+    pub(super) async fn when_release_is_allowed<T>(&self, claim: &Claim, save: impl Future<Output = Result<T, Error>>) -> Result<T, Error> {
         let _calling = self.running.enter_children();
         loop {
             tokio::select! {
@@ -225,43 +228,69 @@ impl Steps {
             let _turn = self.turn.lock().await;
             if self.running.allow_release() {
                 self.check_not_fatal()?;
-                return self.save(claim, request).await;
+                return save.await;
             }
         }
     }
 
     /// The caller holds the turn.
     async fn save(&self, claim: &Claim, request: SaveStepRequest) -> Result<SaveStepResponse, Error> {
-        self.may_release.store(request.wait == Some(true), Ordering::SeqCst);
-        let _reset = OnDrop(|| self.may_release.store(false, Ordering::SeqCst));
-        let saved = while_held(claim, || async {
+        let saving = while_held(claim, || async {
             match &self.store {
                 StepStore::Server(client) => client.save_step(&claim.job.job_id, request.clone()).await,
                 StepStore::Memory(steps) => steps.save(&claim.job.job_id, &request),
             }
-        })
-        .await;
+        });
+        let release = (request.wait == Some(true)).then_some(Cancellation::WaitingForChildren);
+        self.track_release(claim, release, saving).await.map_err(|error| self.fail_if_invalid(error, &request.name, request.value.is_some()))
+    }
+
+    /// The caller holds the turn.
+    pub(super) async fn save_wait(&self, claim: &Claim, request: &WaitInStepRequest) -> Result<SaveStepResponse, Error> {
+        let saving = while_held(claim, || async {
+            match &self.store {
+                StepStore::Server(client) => client.wait_in_step(&claim.job.job_id, request.clone()).await,
+                StepStore::Memory(steps) => steps.wait(request),
+            }
+        });
+        self.track_release(claim, Some(Cancellation::Waiting), saving).await.map_err(|error| self.fail_if_invalid(error, &request.name, false))
+    }
+
+    /// Ends the claim with the cancellation `release` if the server has released it. `None` is for a request that cannot release the claim.
+    async fn track_release(
+        &self,
+        claim: &Claim,
+        release: Option<Cancellation>,
+        saving: impl Future<Output = Result<SaveStepResponse, Error>>,
+    ) -> Result<SaveStepResponse, Error> {
+        self.may_release.store(release.is_some(), Ordering::SeqCst);
+        let _reset = OnDrop(|| self.may_release.store(false, Ordering::SeqCst));
+        let saved = saving.await;
         let is_released = match &saved {
             Ok(saved) => saved.waiting,
             Err(Error::IgnoredFields(applied)) => applied.result().is_some_and(|saved: SaveStepResponse| saved.waiting),
             Err(_) => false,
         };
-        if is_released {
-            claim.wait_for_children();
+        if let Some(why) = release.filter(|_| is_released) {
+            claim.release_to_wait(why);
         }
-        saved.map_err(|error| match error {
+        saved
+    }
+
+    fn fail_if_invalid(&self, error: Error, name: &str, has_value: bool) -> Error {
+        match error {
             Error::InvalidStep(message) => self.fail(INVALID_STEP, message),
-            Error::Refused(refusal) if is_fatal(&request, &refusal) => {
-                self.fail(INVALID_STEP, format!("the server rejected step {}: {}", request.name, refusal.detail))
+            Error::Refused(refusal) if is_fatal(&refusal, has_value) => {
+                self.fail(INVALID_STEP, format!("the server rejected step {name}: {}", refusal.detail))
             }
             other => other,
-        })
+        }
     }
 }
 
-/// Whether the server rejected the step's value, or has stored the name as the other kind of step.
-fn is_fatal(request: &SaveStepRequest, refusal: &Refusal) -> bool {
-    matches!(refusal.status, 400 | 413) && (request.value.is_some() || refusal.field_errors.iter().any(|error| error.field == "wait"))
+/// Whether the server rejected the step's value, or has stored the name as another kind of step.
+fn is_fatal(refusal: &Refusal, has_value: bool) -> bool {
+    matches!(refusal.status, 400 | 413) && (has_value || refusal.field_errors.iter().any(|error| matches!(error.field.as_str(), "wait" | "name")))
 }
 
 /// Retries transient errors while the claim is held.

@@ -4,6 +4,8 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 use serde_json::json;
 
 use super::claim::Claim;
@@ -14,7 +16,7 @@ use super::{ClaimedJob, Outcome, on_this_runtime};
 use crate::message::request_id;
 use crate::models::{EnqueueJobRequest, Job, SequenceMode};
 use crate::server_limits::{first, in_json, in_text};
-use crate::{BoxError, Timestamp};
+use crate::{BoxError, Timestamp, signal};
 
 /// A claimed job for unit tests, which needs no server. It keeps its steps in memory and shares them with its clones, so a second run resumes the
 /// first.
@@ -37,6 +39,18 @@ pub struct TestRun {
     pub outcome: Outcome,
     /// The output written to the job's log. Invalid UTF-8 is replaced with U+FFFD.
     pub log: String,
+}
+
+/// A sleep that a [`TestJob`] skipped.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct TestSleep {
+    /// The name of the step.
+    pub name: String,
+    /// How long the job would have slept. Zero for a time in the past.
+    pub duration: Duration,
+    /// When the job would have woken. Earlier sleeps do not advance the clock.
+    pub wake_at: Timestamp,
 }
 
 impl TestJob {
@@ -78,6 +92,30 @@ impl TestJob {
     pub fn children(self, outcome: impl FnMut(&EnqueueJobRequest) -> Outcome + Send + 'static) -> Self {
         self.steps.set_child_outcome(Box::new(outcome));
         self
+    }
+
+    /// Supplies a [signal](ClaimedJob::wait_for_signal). A wait for any other signal times out immediately, and stays timed out in later runs.
+    ///
+    /// # Panics
+    ///
+    /// If [`Client::send_signal`](crate::Client::send_signal) would reject the value.
+    #[must_use]
+    pub fn signal<T: Serialize + DeserializeOwned + PartialEq>(self, name: &str, value: &T) -> Self {
+        self.steps.set_signal(name, signal::encode(name, value).unwrap_or_else(|error| panic!("{error}")));
+        self
+    }
+
+    /// Sets the time that [`ClaimedJob::scheduled_for`] returns.
+    #[must_use]
+    pub fn scheduled_for(mut self, time: Timestamp) -> Self {
+        self.job.scheduled_for = Some(time);
+        self
+    }
+
+    /// Returns the [sleeps](ClaimedJob::sleep) of all runs in order, once for each name. A test job does not wait for them.
+    #[must_use]
+    pub fn sleeps(&self) -> Vec<TestSleep> {
+        self.steps.sleeps()
     }
 
     /// Returns the claimed job, for calling a function directly.

@@ -3,14 +3,15 @@
 use std::collections::HashMap;
 use std::fmt;
 use std::sync::{Arc, Mutex};
+use std::time::Duration;
 
 use serde_json::json;
 
 use super::outcome::unless_empty;
-use super::test_job::TestJob;
+use super::test_job::{TestJob, TestSleep};
 use super::{Outcome, lock};
-use crate::models::{EnqueueJobRequest, FindStepResponse, Job, JobState, SaveStepRequest, SaveStepResponse, Step};
-use crate::{Error, Timestamp};
+use crate::models::{EnqueueJobRequest, FindStepResponse, Job, JobState, SaveStepRequest, SaveStepResponse, SignalState, Step, WaitInStepRequest};
+use crate::{Error, Object, Timestamp};
 
 type ChildOutcome = Box<dyn FnMut(&EnqueueJobRequest) -> Outcome + Send>;
 
@@ -22,6 +23,8 @@ pub(super) struct TestSteps(Arc<Mutex<Memory>>);
 struct Memory {
     saved: HashMap<String, SavedStep>,
     child_outcome: Option<ChildOutcome>,
+    signals: HashMap<String, Object>,
+    sleeps: Vec<TestSleep>,
 }
 
 struct SavedStep {
@@ -33,6 +36,14 @@ struct SavedStep {
 impl TestSteps {
     pub(super) fn set_child_outcome(&self, outcome: ChildOutcome) {
         lock(&self.0).child_outcome = Some(outcome);
+    }
+
+    pub(super) fn set_signal(&self, name: &str, value: Object) {
+        lock(&self.0).signals.insert(name.to_owned(), value);
+    }
+
+    pub(super) fn sleeps(&self) -> Vec<TestSleep> {
+        lock(&self.0).sleeps.clone()
     }
 
     pub(super) fn find(&self, name: &str) -> FindStepResponse {
@@ -47,8 +58,11 @@ impl TestSteps {
     }
 
     pub(super) fn save(&self, job_id: &str, request: &SaveStepRequest) -> Result<SaveStepResponse, Error> {
-        let Memory { saved, child_outcome } = &mut *lock(&self.0);
+        let Memory { saved, child_outcome, .. } = &mut *lock(&self.0);
         let SavedStep { step, requests, finished } = saved.entry(request.name.clone()).or_insert_with(|| SavedStep::new(request));
+        if step.wake_at.is_some() {
+            return Err(name_in_use(&request.name));
+        }
         if step.wait != (request.wait == Some(true)) {
             return Err(Error::InvalidStep(format!("the server would reject step {}: it was saved with another value of wait", request.name)));
         }
@@ -57,6 +71,37 @@ impl TestSteps {
         }
         Ok(SaveStepResponse { step: step.clone(), waiting: finished.len() < requests.len(), unknown_fields: Default::default() })
     }
+
+    /// Ends every wait immediately.
+    pub(super) fn wait(&self, request: &WaitInStepRequest) -> Result<SaveStepResponse, Error> {
+        let Memory { saved, signals, sleeps, .. } = &mut *lock(&self.0);
+        let (name, for_signal) = (&request.name, request.signal == Some(true));
+        let SavedStep { step, .. } = saved.entry(name.clone()).or_insert_with(|| {
+            let mut saved = SavedStep::new(&SaveStepRequest::new(&request.worker, request.fencing_token, name));
+            let step = &mut saved.step;
+            let wake_at = request.until.unwrap_or_else(|| step.saved_at + Duration::from_millis(request.duration_milliseconds.unwrap_or_default()));
+            step.wake_at = Some(wake_at);
+            if for_signal {
+                step.value = signals.get(name).cloned();
+                step.signal = Some(if step.value.is_some() { SignalState::Received } else { SignalState::TimedOut });
+            } else {
+                sleeps.push(TestSleep {
+                    name: name.clone(),
+                    duration: wake_at.duration_since(step.saved_at).try_into().unwrap_or_default(),
+                    wake_at,
+                });
+            }
+            saved
+        });
+        if step.wake_at.is_none() || step.signal.is_some() != for_signal {
+            return Err(name_in_use(name));
+        }
+        Ok(SaveStepResponse { step: step.clone(), waiting: false, unknown_fields: Default::default() })
+    }
+}
+
+fn name_in_use(name: &str) -> Error {
+    Error::InvalidStep(format!("the server would reject step {name}: the job has another kind of step with this name"))
 }
 
 impl SavedStep {
@@ -70,6 +115,9 @@ impl SavedStep {
             attempts: request.fencing_token,
             holder: format!("local|{}", request.worker),
             saved_at: Timestamp::now(),
+            wake_at: None,
+            signal: None,
+            signalled_by: None,
             unknown_fields: Default::default(),
         };
         Self { step, requests: request.jobs.clone().unwrap_or_default(), finished: Vec::new() }

@@ -14,6 +14,7 @@ mod recording;
 mod repeats;
 mod round_trip;
 mod server_support;
+mod signals;
 mod steps;
 mod support;
 mod typed;

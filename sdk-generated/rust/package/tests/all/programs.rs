@@ -11,7 +11,12 @@ use crate::support::{a_name, client};
 
 #[test]
 fn what_the_readme_does_not_run_is_a_file_that_is_run() {
-    let files = [include_str!("../../examples/worker.rs"), include_str!("fan_out/example.rs"), include_str!("your_handler.rs")];
+    let files = [
+        include_str!("../../examples/worker.rs"),
+        include_str!("fan_out/example.rs"),
+        include_str!("signals/example.rs"),
+        include_str!("your_handler.rs"),
+    ];
     let snippets: Vec<_> = include_str!("../../README.md").split("```").filter_map(|block| block.strip_prefix("rust,no_run\n")).collect();
 
     assert_eq!(snippets.len(), files.len());
