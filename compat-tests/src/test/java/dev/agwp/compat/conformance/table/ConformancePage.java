@@ -13,6 +13,7 @@ import dev.agwp.compat.conformance.PipelineConformanceTest;
 import dev.agwp.compat.conformance.QueueFeaturesConformanceTest;
 import dev.agwp.compat.conformance.RuntimeConformanceTest;
 import dev.agwp.compat.conformance.SharedCallsConformanceTest;
+import dev.agwp.compat.conformance.SignalsConformanceTest;
 import dev.agwp.compat.conformance.StepsConformanceTest;
 import dev.agwp.compat.conformance.TypedJobsConformanceTest;
 import dev.agwp.compat.conformance.ValuesConformanceTest;
@@ -55,7 +56,8 @@ final class ConformancePage {
       Map.entry("Values and results", ValuesConformanceTest.class),
       Map.entry("Failures, warnings and shutdown", FailuresConformanceTest.class),
       Map.entry("Request IDs, outbox rows and sequences", EnqueueConformanceTest.class),
-      Map.entry("Steps and children", StepsConformanceTest.class));
+      Map.entry("Steps and children", StepsConformanceTest.class),
+      Map.entry("Sleeps, signals and schedules", SignalsConformanceTest.class));
   private static final String HEAD = """
       # SDK conformance
 
