@@ -24,7 +24,7 @@ public final class DashboardResource {
   /** The JDK keeps each name that it is asked for, so it is asked for no other. */
   private static final Set<String> FILES = Set.of(
       "activity.js", "ansi.js", "api.js", "artifacts.js", "ask.js", "attempts.js", "attestation.js", "audit.js", "chart.js", "dependencies.js",
-      "children.js", "elements.js", "steps.js",
+      "children.js", "elements.js", "signals.js", "steps.js", "waits.js",
       "failures.js", "halts.js", "reruns.js",
       "figures.css", "gate-checks.js", "gate.js", "gates.js", "graph.js", "icon.svg", "job-actions.js", "job-counts.js", "job-events.js",
       "check-statistics.js", "gate-artifacts.js", "gate-failures.js", "gate-search.js", "insights.js",

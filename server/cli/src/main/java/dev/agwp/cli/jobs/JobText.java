@@ -38,7 +38,7 @@ public final class JobText {
    * @param shorten is applied to the error message, which is often the output of a command
    */
   static String details(Job job, Instant now, UnaryOperator<String> shorten) {
-    String error = job.getLastError() == null ? "" : error(job.getLastError(), shorten);
+    String error = job.getLastError() == null || hasOutdatedError(job) ? "" : error(job.getLastError(), shorten);
     return switch (job.getState()) {
       case JobState.CLAIMED -> "active " + DisplayText.age(job.getUpdatedAt().toInstant(), now) + " ago"
           + (job.getProgress() == null ? "" : ", " + job.getProgress() + "%") + (job.getStatusMessage() == null ? "" : ", " + job.getStatusMessage());
@@ -47,6 +47,12 @@ public final class JobText {
           isDelayed(job, now) ? "due in " + DisplayText.age(job.getRunAt().toInstant(), now) + (error.isEmpty() ? "" : ", after " + error) : error;
       default -> error;
     };
+  }
+
+  /** Whether a queued job has run since its last error and has released that claim, for example to sleep. */
+  static boolean hasOutdatedError(Job job) {
+    return job.getState().equals(JobState.QUEUED) && job.getLastError() != null && job.getClaimedAt() != null
+        && job.getLastError().getAt().isBefore(job.getClaimedAt());
   }
 
   /** The server's time is rounded down to a second, so it can precede the {@code run_at} of a job that was due when it was last updated. */

@@ -11,8 +11,8 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = "Lists, counts, shows, enqueues, changes and follows jobs.",
     subcommands = {JobsList.class, JobsShow.class, JobsLog.class, JobsArtifacts.class, JobsAttestation.class, JobsEnqueue.class, JobsRerun.class,
-        JobsCount.class, JobsWait.class, JobsCancel.class, JobsRetry.class, JobsSkip.class, JobsRelease.class, JobsMove.class, JobsStop.class,
-        JobsTail.class})
+        JobsCount.class, JobsWait.class, JobsSignal.class, JobsCancel.class, JobsRetry.class, JobsSkip.class, JobsRelease.class, JobsMove.class,
+        JobsStop.class, JobsTail.class})
 @SuppressWarnings("NullAway.Init") // picocli sets the fields.
 public final class JobsCommand implements Runnable {
   @Spec

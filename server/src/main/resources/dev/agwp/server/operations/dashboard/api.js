@@ -88,6 +88,9 @@ export const get = (path, parameters = {}, signal) =>
 
 export const post = (path, body) => call('POST', path, { body: body && JSON.stringify(body) });
 
+/** Posts a JSON string as it is. */
+export const postText = (path, body) => call('POST', path, { body });
+
 /** Posts a JSON string, if any, to an operation that returns either a new job or an existing one. */
 export const create = (path, body) =>
   call('POST', path, { body, read: async (response) => ({ job: await message(response), isNew: response.status === CREATED }) });
@@ -130,7 +133,7 @@ export const ifAllowed = (answer) =>
 
 /** All of a list, an item at a time; the next page is asked for when it is needed. */
 export async function* list(path, field, parameters = {}) {
-  let page_token;
+  let { page_token } = parameters;
   do {
     const page = await get(path, { page_size: 1000, ...parameters, page_token });
     if (page_token && page.next_page_token === page_token) {

@@ -2,10 +2,10 @@
 /** @import { Period } from './time-bars.js' */
 import { now } from './api.js';
 import { badge, h, numeric, table, who } from './elements.js';
-import { waitsForChildren } from './job-events.js';
 import { jobAddress } from './job-text.js';
 import { STATUS_LABELS, statusOf } from './status.js';
 import { timeBars } from './time-bars.js';
+import { WAITS, waitOfRelease } from './waits.js';
 import { duration, exactTime } from './widgets.js';
 
 /** @typedef {{ number: number, worker: string, queuedAt: number, startedAt: number, endedAt?: number, status: Status, label?: string }} Attempt */
@@ -17,9 +17,6 @@ const ENDINGS = {
   job_released: ['cancelled', 'Released'],
   job_cancelled: ['cancelled', 'Cancelled'],
 };
-
-/** @type {[Status, string]} */
-const WAITED = ['waiting', 'Waited for children'];
 
 /**
  * The waiting and running time of each attempt.
@@ -80,12 +77,13 @@ function attemptsOf(job, events) {
     }
   };
   for (const event of events) {
+    const wait = waitOfRelease(event, events);
     if (event.kind === 'job_claimed') {
       start(event.attempts ?? 0, who(event), event.at);
     } else if (event.kind === 'job_retried') {
       queuedAt = Date.parse(event.at);
-    } else if (waitsForChildren(event, events)) {
-      end(event.at, ...WAITED);
+    } else if (wait) {
+      end(event.at, 'waiting', wait.after);
     } else if (event.kind in ENDINGS) {
       const [status, label] = ENDINGS[event.kind];
       end(event.at, event.outcome === 'dead' ? 'dead' : status, event.outcome === 'dead' ? undefined : label);
@@ -97,8 +95,9 @@ function attemptsOf(job, events) {
   } else if (job.claimed_at) {
     attempts[attempts.length - 1].startedAt = Date.parse(job.claimed_at);
   }
-  if (job.waiting_for === 'children') {
-    end(job.updated_at, ...WAITED);
+  const wait = WAITS[job.waiting_for ?? ''];
+  if (wait) {
+    end(job.updated_at, 'waiting', wait.after);
   } else if (job.state !== 'claimed') {
     end(job.finished_at ?? job.updated_at, statusOf(job), job.state === 'queued' ? 'Requeued' : undefined);
   }

@@ -1,5 +1,6 @@
 import { latestEvents } from './activity.js';
 import { code, facts, field, h, length, link, search, table, when, who, words } from './elements.js';
+import { eventDetail } from './waits.js';
 import { card } from './widgets.js';
 
 const SHOWN_MAX = 100;
@@ -45,8 +46,8 @@ const where = (event) =>
     .filter(Boolean)
     .map((part, i) => [i > 0 && ' ', part]);
 
-const more = (event) => [event.outcome, event.reason, event.detail].filter(Boolean).join(', ');
+const more = (event) => [event.outcome, event.reason, eventDetail(event)].filter(Boolean).join(', ');
 
 const kindOf = (event) => words(event.kind.replace(/_refused$/, '_rejected').replace(/^job_skipped$/, '$&_in_its_sequence'));
 
-const searched = (event) => [kindOf(event), event.kind, who(event), event.queue, event.job_id, event.subject, more(event)].join(' ');
+const searched = (event) => [kindOf(event), event.kind, who(event), event.queue, event.job_id, event.subject, event.detail, more(event)].join(' ');

@@ -2,7 +2,7 @@ import { Refused, create, newRequestId } from './api.js';
 import { action, ask, tell } from './ask.js';
 import { field, h } from './elements.js';
 import { payloadControls } from './enqueue-payload.js';
-import { formAlert, violationsOf } from './field-errors.js';
+import { formAlert, objectText, violationsOf } from './field-errors.js';
 import { openJob } from './job-actions.js';
 import { nameOf } from './job-text.js';
 
@@ -102,15 +102,7 @@ async function send(typed) {
  * @param {string} request_id
  */
 function bodyOf(typed, request_id) {
-  const payload = typed.payload.trim() ? typed.payload : '{}';
-  try {
-    JSON.parse(payload);
-  } catch (error) {
-    throw new Error(`The payload is not valid JSON: ${/** @type {Error} */ (error).message}`);
-  }
-  if (!payload.trim().startsWith('{')) {
-    throw new Error('The payload must be a JSON object, such as {"path": "README.md"}.');
-  }
+  const payload = objectText('payload', typed.payload, '{"path": "README.md"}');
   const labels = typed.labels.split(',').flatMap((label) => label.trim() || []);
   const integers = Object.fromEntries(INTEGERS.filter(([name]) => typed[name]).map(([name]) => [name, Number(typed[name])]));
   const names = { type: typed.type || undefined, name: typed.name || undefined };

@@ -20,6 +20,26 @@ export const formAlert = (error) =>
   h('p', { role: 'alert' }, violationsOf(error).length ? "The job does not fit the queue's contract. Correct the fields below." : error.message);
 
 /**
+ * Returns the typed JSON object unchanged, or an empty object for a blank field. Throws an error for anything else.
+ *
+ * @param {string} noun names the field in the error
+ * @param {string} typed
+ * @param {string} example
+ */
+export function objectText(noun, typed, example) {
+  const text = typed.trim() ? typed : '{}';
+  try {
+    JSON.parse(text);
+  } catch (error) {
+    throw new Error(`The ${noun} is not valid JSON: ${/** @type {Error} */ (error).message}`);
+  }
+  if (!text.trim().startsWith('{')) {
+    throw new Error(`The ${noun} must be a JSON object, such as ${example}.`);
+  }
+  return text;
+}
+
+/**
  * Marks a control as invalid, and puts the message above it.
  *
  * @param {HTMLElement} control has an ID and a parent

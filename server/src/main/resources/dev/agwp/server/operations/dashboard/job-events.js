@@ -39,16 +39,6 @@ export async function jobEvents(job, readsOn) {
 }
 
 /**
- * Whether saveStep released the claim to wait for children. That release is an ordinary event of the same request as the step.
- *
- * @param {AuditEvent} event
- * @param {AuditEvent[]} events
- */
-export const waitsForChildren = (event, events) =>
-  event.kind === 'job_released' &&
-  events.some((each) => each.kind === 'job_step_saved' && each.attempts === event.attempts && each.request_id === event.request_id);
-
-/**
  * @param {Job} job
  * @param {boolean} readsOn
  * @param {Cursor} cursor

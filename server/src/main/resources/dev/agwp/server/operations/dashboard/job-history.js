@@ -1,8 +1,8 @@
 /** @import { AuditEvent, Job } from './types.js' */
 /** @import { JobEvents } from './job-events.js' */
 import { badge, h, numeric, table, who, words } from './elements.js';
-import { waitsForChildren } from './job-events.js';
 import { jobAddress } from './job-text.js';
+import { eventDetail, waitOfRelease } from './waits.js';
 import { exactTime, notice } from './widgets.js';
 
 const NOTICES_MAX = 3;
@@ -34,7 +34,7 @@ export function historyTable(job, { events, coverage }) {
     exactTime(Date.parse(event.at)),
     who(event),
     event.attempts ? `${event.attempts}` : '',
-    [isOutcome(event) && event.outcome, event.reason, event.detail].filter(Boolean).join(', '),
+    [isOutcome(event) && event.outcome, event.reason, eventDetail(event)].filter(Boolean).join(', '),
   ]);
   const gaps = {
     loading: '',
@@ -56,8 +56,7 @@ export function historyTable(job, { events, coverage }) {
  * @param {AuditEvent} event
  * @param {AuditEvent[]} events
  */
-const labelOf = (event, events) =>
-  waitsForChildren(event, events) ? 'Waiting for children' : (EVENT_LABELS[event.kind] ?? words(event.kind.replace(/^job_/, '')));
+const labelOf = (event, events) => waitOfRelease(event, events)?.during ?? EVENT_LABELS[event.kind] ?? words(event.kind.replace(/^job_/, ''));
 
 /** In other events, the outcome only repeats the state that the event implies. @param {AuditEvent} event */
 const isOutcome = (event) => ['passed', 'failed', 'dead'].includes(event.outcome ?? '');

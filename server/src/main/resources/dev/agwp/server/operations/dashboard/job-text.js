@@ -2,6 +2,7 @@
 import { stripAnsi } from './ansi.js';
 import { now, query } from './api.js';
 import { count, h } from './elements.js';
+import { hasOutdatedError } from './status.js';
 
 const OUTPUT_LINES_MAX = 20;
 const HEADLINE_CHARS_MAX = 200;
@@ -90,7 +91,7 @@ export function detailsOf(job) {
     return [job.progress !== undefined && `${job.progress} %`, stripAnsi(job.status_message ?? '')].filter(Boolean).join(' ');
   }
   if (job.state !== 'succeeded') {
-    return job.last_error?.reason === 'dependency_failed' ? '' : errorText(job.last_error);
+    return job.last_error?.reason === 'dependency_failed' || hasOutdatedError(job) ? '' : errorText(job.last_error);
   }
   const tests = failedTestsOf(job);
   return tests ? testsText(tests) : endOf(job.summary ?? '');
@@ -112,7 +113,7 @@ function headline(job) {
     return job.outcome === 'failed' ? failureLine(job.summary ?? '') : (plainLines(job.summary ?? '').at(-1) ?? '');
   }
   const { reason = '', message } = job.last_error ?? {};
-  const isOutput = job.state !== 'claimed' && message && COMMAND_ENDED.test(reason);
+  const isOutput = job.state !== 'claimed' && !hasOutdatedError(job) && message && COMMAND_ENDED.test(reason);
   return isOutput ? `${reason}: ${failureLine(message).trim()}` : detailsOf(job).split('\n')[0];
 }
 

@@ -16,9 +16,11 @@ import { detailsOf, errorText, headlineOf, isEndOfOutput, jobAddress, jobPath, j
 import { logViewer } from './log-viewer.js';
 import { keep, remember } from './page-state.js';
 import { rerunsNotice } from './reruns.js';
+import { signalAction } from './signals.js';
 import { statusBadge, statusOf } from './status.js';
 import { stepCards } from './steps.js';
-import { card, duration, emptyState, notice, tabs } from './widgets.js';
+import { waitBadge, waitNotice } from './waits.js';
+import { card, duration, emptyState, exactTime, notice, tabs } from './widgets.js';
 import { workerCommand } from './worker-command.js';
 
 const ATTEMPT_TABS_MAX = 5;
@@ -34,6 +36,8 @@ const WAITING_FOR = {
   rate_limit: "The queue's rate limit",
   rate_limit_per_key: 'The rate limit of its concurrency key',
   children: 'Its children to finish',
+  sleep: 'The end of its sleep',
+  signal: 'A signal',
 };
 
 /**
@@ -59,10 +63,11 @@ export async function jobPage(id, { later, attempt }) {
   return {
     title: nameOf(job),
     parent: [link(job.queue, 'queues', job.queue), gate && [' · ', gate]],
-    status: statusBadge(statusOf(job)),
-    actions: jobActions(job),
+    status: waitBadge(job) ?? statusBadge(statusOf(job)),
+    actions: [signalAction(job), jobActions(job)],
     content: [
       halt,
+      waitNotice(job),
       reruns,
       error ? errorNotice('retrying', `Attempt ${shown} failed`, error) : outcomeNotice(job),
       staleWorkerNotices(history.events),
@@ -173,7 +178,8 @@ function details(job) {
     Attempts: `${job.attempts_used} of ${job.max_attempts}`,
     Duration: duration(runTime(job)),
     Enqueued: when(job.created_at),
-    'Claimable from': job.state === 'queued' && when(job.run_at),
+    'Scheduled for': job.scheduled_for && exactTime(Date.parse(job.scheduled_for)),
+    'Claimable from': job.state === 'queued' && job.waiting_for !== 'signal' && when(job.run_at),
     'Last seen': job.state === 'claimed' && when(job.updated_at),
     'Lease expires': when(job.lease_expires_at),
     Finished: when(job.finished_at),

@@ -182,7 +182,11 @@ function signIn(refused) {
     content: card('Access token', [
       wrong,
       h('form', { submit: give }, h('label', {}, 'Token', token), h('button', { class: 'primary' }, 'Sign in')),
-      h('p', { class: 'muted' }, 'Viewing needs the scope read. Enqueueing and schedules also need enqueue, and other actions need operate.'),
+      h(
+        'p',
+        { class: 'muted' },
+        'Viewing needs the scope read. Enqueueing, signals and schedules also need enqueue, and other actions need operate.',
+      ),
       h('p', { class: 'muted' }, 'The token stays in this tab. To create one that allows everything here:'),
       command('agwp-server token create --principal YOU --scope read,enqueue,operate'),
     ]),

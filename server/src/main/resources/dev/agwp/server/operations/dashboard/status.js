@@ -26,6 +26,11 @@ export const STATUS_FILTERS = [
 /** @param {string} status */
 export const filterOf = (status) => STATUS_FILTERS.find(([each]) => each === status)?.[1];
 
+/** Whether a queued job has run since its last error and has released that claim, for example to sleep. @param {Job} job */
+export const hasOutdatedError = ({ state, last_error, claimed_at, waiting_for }) =>
+  state === 'queued' &&
+  (['children', 'sleep', 'signal'].includes(waiting_for ?? '') || Date.parse(last_error?.at ?? '') < Date.parse(claimed_at ?? ''));
+
 /**
  * @param {Job} job
  * @returns {Status}
@@ -41,7 +46,7 @@ export function statusOf(job) {
     case 'cancelled':
       return job.last_error?.reason === 'dependency_failed' ? 'skipped' : 'cancelled';
     default:
-      return job.attempts > 0 && job.last_error && job.waiting_for !== 'children' ? 'retrying' : 'waiting';
+      return job.attempts > 0 && job.last_error && !hasOutdatedError(job) ? 'retrying' : 'waiting';
   }
 }
 

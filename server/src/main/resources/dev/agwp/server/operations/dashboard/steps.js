@@ -1,25 +1,30 @@
-/** @import { Job, Step } from './types.js' */
-import { all } from './api.js';
+/** @import { Job, Signal, Step } from './types.js' */
+import { all, get } from './api.js';
 import { childrenCard } from './children.js';
 import { code, count, h, numeric, table, when } from './elements.js';
 import { jobPath } from './job-text.js';
 import { remember } from './page-state.js';
+import { pendingSignalsCard } from './signals.js';
+import { waitState } from './waits.js';
 import { card } from './widgets.js';
 
 const INLINE_CHARS_MAX = 80;
 
 /**
- * The job's steps and their children, or nothing if it has no steps.
+ * The job's steps, their children and the pending signals, each if there are any.
  *
  * @param {Job} job
  */
 export async function stepCards(job) {
-  const steps = job.attempts === 0 ? [] : await stepsOf(job);
+  const { steps, signals } = await stepsOf(job);
+  const pending = pendingSignalsCard(job, signals);
   if (steps.length === 0) {
-    return undefined;
+    return pending;
   }
+  const hasWaits = steps.some((step) => step.wake_at);
   const rows = steps.map((step) => [
     h('code', {}, step.name),
+    ...(hasWaits ? [waitState(step, job)] : []),
     step.holder,
     when(step.saved_at),
     step.attempts,
@@ -27,17 +32,25 @@ export async function stepCards(job) {
     step.children?.length,
     value(step),
   ]);
-  const columns = ['Name', 'Saved by', 'Saved', numeric('Attempt'), numeric('Revision'), numeric('Children'), { label: 'Value', kind: 'text' }];
+  const numbers = ['Attempt', 'Revision', 'Children'].map(numeric);
+  const columns = ['Name', ...(hasWaits ? ['State'] : []), 'Saved by', 'Saved', ...numbers, { label: 'Value', kind: 'text' }];
   const list = h('div', { class: 'steps', 'data-scroll': 'steps', tabindex: 0, role: 'group', 'aria-label': 'Steps' }, table('Steps', columns, rows));
   const children = steps.reduce((sum, step) => sum + (step.children?.length ?? 0), 0);
-  return [card('Steps', list, h('span', { class: 'muted' }, count(steps.length, 'step'))), children > 0 && (await childrenCard(job, children))];
+  const total = h('span', { class: 'muted' }, count(steps.length, 'step'));
+  return [card('Steps', list, total), pending, children > 0 && (await childrenCard(job, children))];
 }
 
 /**
  * @param {Job} job
- * @returns {Promise<Step[]>}
+ * @returns {Promise<{ steps: Step[], signals: Signal[] }>}
  */
-const stepsOf = (job) => all(`${jobPath(job.job_id)}/steps`, 'steps', {});
+async function stepsOf(job) {
+  const path = `${jobPath(job.job_id)}/steps`;
+  // Only the first page has the pending signals.
+  const { steps, pending_signals = [], next_page_token } = await get(path, { page_size: 1000 });
+  const rest = next_page_token ? await all(path, 'steps', { page_token: next_page_token }) : [];
+  return { steps: [...steps, ...rest], signals: pending_signals };
+}
 
 /** A long value is collapsed. @param {Step} step */
 function value(step) {

@@ -43,7 +43,7 @@ export interface Job {
   dead_letter_of?: string;
   finished_at?: string;
   labels?: string[];
-  last_error?: { reason: string; message?: string };
+  last_error?: { reason: string; message?: string; at?: string };
   lease_expires_at?: string;
   log_url?: string;
   name?: string;
@@ -63,6 +63,8 @@ export interface Job {
   type?: string;
   unique_key?: string;
   waiting_for?: string;
+  waiting_step?: string;
+  scheduled_for?: string;
 }
 
 export interface Tests {
@@ -79,6 +81,15 @@ export interface Step {
   saved_at: string;
   value?: object;
   children?: string[];
+  wake_at?: string;
+  signal?: string;
+  signalled_by?: string;
+}
+
+export interface Signal {
+  name: string;
+  principal: string;
+  sent_at: string;
 }
 
 export interface Artifact {
