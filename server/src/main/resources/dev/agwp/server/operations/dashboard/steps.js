@@ -33,7 +33,14 @@ export async function stepCards(job) {
     value(step),
   ]);
   const numbers = ['Attempt', 'Revision', 'Children'].map(numeric);
-  const columns = ['Name', ...(hasWaits ? ['State'] : []), 'Saved by', 'Saved', ...numbers, { label: 'Value', kind: 'text' }];
+  const columns = [
+    { label: 'Name', kind: 'short' },
+    ...(hasWaits ? ['State'] : []),
+    'Saved by',
+    'Saved',
+    ...numbers,
+    { label: 'Value', kind: 'text' },
+  ];
   const list = h('div', { class: 'steps', 'data-scroll': 'steps', tabindex: 0, role: 'group', 'aria-label': 'Steps' }, table('Steps', columns, rows));
   const children = steps.reduce((sum, step) => sum + (step.children?.length ?? 0), 0);
   const total = h('span', { class: 'muted' }, count(steps.length, 'step'));
