@@ -41,3 +41,15 @@
     - {is: waiting, operation: saveStep, keep: {child: /step/children/0}, in_path: {job_id: "${job}"}, body: {worker: w, fencing_token: 1, name: parts, wait: true, jobs: [{queue: "${name}"}]}}
     - {is: parent cancelled, operation: cancelJob, in_path: {job_id: "${job}"}}
     - {is: child cancelled, operation: getJob, in_path: {job_id: "${child}"}, query: "wait_seconds=20"}
+- conversation: step.signal
+  calls:
+    - {is: enqueued, operation: enqueueJob, keep: {job: /job_id}, body: {queue: "${name}", unique_key: order}}
+    - {is: claimed, operation: claimJob, body: {queues: ["${name}"], worker: w, lease_seconds: 3600}}
+    - {is: waiting, operation: waitInStep, in_path: {job_id: "${job}"}, body: {worker: w, fencing_token: 1, name: payment, signal: true, duration_milliseconds: 3600000}}
+    - {is: what it waits for, operation: getJob, in_path: {job_id: "${job}"}}
+    - {is: sent by key, operation: signalJob, body: {queue: "${name}", unique_key: order, name: payment, value: {receipt: r-77}}}
+    - {is: another value, operation: signalJob, body: {job_id: "${job}", name: payment}}
+    - {is: claimed again, operation: claimJob, body: {queues: ["${name}"], worker: w, lease_seconds: 3600}}
+    - {is: received, operation: waitInStep, in_path: {job_id: "${job}"}, body: {worker: w, fencing_token: 2, name: payment, signal: true, duration_milliseconds: 3600000}}
+    - {is: timed out, operation: waitInStep, in_path: {job_id: "${job}"}, body: {worker: w, fencing_token: 2, name: approval, signal: true, duration_milliseconds: 0}}
+    - {is: too late, operation: signalJob, body: {job_id: "${job}", name: approval}}

@@ -25,7 +25,7 @@ final class PinnedContractTest {
         "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons", "dead_letter_of", "name", "after", "on_dependency_failure",
         "retry_jitter_percent", "timeout_seconds", "rerun_of", "attempts_used", "subject", "request_id", "sequence_key", "sequence_mode",
         "sequence_version", "max_delay_seconds", "superseded_by", "start_by", "delay_seconds", "parent_id", "type", "halt_on_failure",
-        "halts_sequence");
+        "halts_sequence", "waiting_step", "scheduled_for");
     assertThat(numbers("EnqueueJobRequest"))
         .containsExactly("queue", "payload", "priority", "run_at", "max_attempts", "unique_key", "subject_digest", "concurrency_key",
             "traceparent", "labels", "retry_delay_seconds", "retry_delay_max_seconds", "non_retryable_reasons", "name", "after",
@@ -159,12 +159,16 @@ final class PinnedContractTest {
 
   @Test
   void the_field_numbers_of_steps_are_the_pinned_ones() {
-    assertThat(numbers("Step")).containsExactly("name", "revision", "value", "children", "wait", "attempts", "holder", "saved_at");
+    assertThat(numbers("Step")).containsExactly("name", "revision", "value", "children", "wait", "attempts", "holder", "saved_at", "wake_at", "signal",
+        "signalled_by");
+    assertThat(numbers("WaitInStepRequest")).containsExactly("worker", "fencing_token", "name", "duration_milliseconds", "until", "signal");
+    assertThat(numbers("SignalJobRequest")).containsExactly("job_id", "queue", "unique_key", "name", "value", "request_id");
+    assertThat(numbers("Signal")).containsExactly("job_id", "name", "principal", "sent_at");
     assertThat(numbers("SaveStepRequest")).containsExactly("worker", "fencing_token", "name", "revision", "value", "jobs", "wait");
     assertThat(numbers("SaveStepResponse")).containsExactly("step", "waiting");
     assertThat(numbers("FindStepRequest")).containsExactly("worker", "fencing_token", "name", "page_token");
     assertThat(numbers("FindStepResponse")).containsExactly("step", "children", "next_page_token");
-    assertThat(numbers("ListJobStepsResponse")).containsExactly("steps", "next_page_token");
+    assertThat(numbers("ListJobStepsResponse")).containsExactly("steps", "next_page_token", "pending_signals");
   }
 
   @Test
@@ -241,6 +245,7 @@ final class PinnedContractTest {
             "renewLease post /v1/leases/{lease_id}/renew", "releaseLease post /v1/leases/{lease_id}/release", "listLeases get /v1/leases",
             "integrate post /v1/integrations", "getIntegration get /v1/integrations/{integration_id}",
             "listIntegrations get /v1/integrations", "skipJob post /v1/jobs/{job_id}/skip",
+            "waitInStep post /v1/jobs/{job_id}/steps/wait", "signalJob post /v1/signals",
             "getQueueContract get /v1/queues/{queue}/contract", "setQueueContract post /v1/queues/{queue}/contract",
             "checkQueueContract post /v1/queues/{queue}/contract/check", "removeQueueContract post /v1/queues/{queue}/contract/remove");
   }
@@ -255,7 +260,7 @@ final class PinnedContractTest {
         "[\"unknown_job\",\"not_holder\",\"stale_fencing_token\",\"fencing_token_required\",\"job_ended\",\"job_cancelled\","
             + "\"attestation_required\",\"attestation_unsigned\",\"attestation_invalid\",\"attestation_mismatch\","
             + "\"unknown_lease\",\"lease_held\",\"lease_released\",\"lease_expired\",\"unknown_integration\",\"stale_base\",\"removed\","
-            + "\"slow_body\",\"superseded\",\"contract_violation\",\"stale_revision\"]");
+            + "\"slow_body\",\"superseded\",\"contract_violation\",\"stale_revision\",\"signal_timed_out\"]");
   }
 
   @Test

@@ -15,7 +15,7 @@ import java.util.Set;
 final class Kept {
   /** Under these names the answers tell something else: the state of the change, not of its jobs; the policy of the job, not this one delay. */
   private static final Set<String> NAMESAKES = Set.of("ChangeJobsRequest.state", "FailJobRequest.retry_delay_seconds",
-      "ReleaseJobRequest.delay_seconds");
+      "ReleaseJobRequest.delay_seconds", "WaitInStepRequest.signal");
 
   private final Reading reading;
   private final Contract server;

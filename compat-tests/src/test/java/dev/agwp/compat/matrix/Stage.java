@@ -390,6 +390,11 @@ final class Stage {
     }
     // These fields only change how much a response contains, and 1.10.0 ignores them. The conformance scenarios cover each SDK's use of them.
     body.remove(List.of("max_jobs_ahead", "omit_jobs"));
+    if (operation.id().equals("waitInStep")) {
+      body.put("duration_milliseconds", LONG_SECONDS * 1_000L).remove("until");
+    } else if (operation.id().equals("signalJob")) {
+      body.remove(List.of("queue", "unique_key"));
+    }
     if (body.has("checks")) {
       ((ObjectNode) body.at("/checks/0")).remove("after");
       ((ObjectNode) body.at("/checks/1")).putArray("after").add(body.at("/checks/0/name"));

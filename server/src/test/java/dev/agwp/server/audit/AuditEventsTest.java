@@ -82,6 +82,10 @@ final class AuditEventsTest {
     changes.put("setQueueContract", () -> api.post("/v1/queues/typed/contract", """
         {"document": {"openapi": "3.1.0", "info": {"title": "t", "version": "1"}, "paths": {"/ping": {"post": {}}}}}""").ok());
     changes.put("removeQueueContract", () -> api.send(api.request("/v1/queues/typed/contract/remove").POST(BodyPublishers.noBody()).build()).ok());
+    // A wait that releases the claim also leaves job_released.
+    changes.put("waitInStep",
+        () -> api.call("steps/wait", held.get(7), "w", "\"fencing_token\": 1", "\"name\": \"nap\"", "\"duration_milliseconds\": 0").ok());
+    changes.put("signalJob", () -> api.post("/v1/signals", "{\"job_id\": \"" + held.get(7) + "\", \"name\": \"approval\"}").ok());
 
     changes.forEach((operation, change) -> {
       List<String> before = AuditRows.kinds(database);
@@ -89,11 +93,11 @@ final class AuditEventsTest {
       assertThat(AuditRows.kinds(database)).as(operation).hasSize(before.size() + 1);
     });
 
-    assertThat(AuditRows.kinds(database).subList(19, 47)).containsExactly("job_heartbeat", "job_heartbeat", "job_completed",
+    assertThat(AuditRows.kinds(database).subList(19, 49)).containsExactly("job_heartbeat", "job_heartbeat", "job_completed",
         "job_completed", "job_failed", "job_failed", "job_cancelled", "job_released", "job_claimed", "job_retried", "job_enqueued",
         "job_enqueued", "queue_updated", "lease_acquired", "lease_renewed", "integration_accepted", "lease_released",
         "schedule_updated", "job_enqueued", "job_enqueued", "schedule_removed", "jobs_changed", "webhook_updated", "webhook_removed",
-        "job_step_saved", "job_skipped", "contract_updated", "contract_removed");
+        "job_step_saved", "job_skipped", "contract_updated", "contract_removed", "job_step_saved", "job_signalled");
     Set<String> changing = Contract.load().operations().stream().filter(operation -> !operation.method().equals("get"))
         .map(Contract.Operation::id).collect(Collectors.toSet());
     // Its event needs a change that is still running: a_change_that_is_stopped_changes_no_more_jobs.

@@ -56,7 +56,7 @@ final class ContractRoutesTest {
         .map(ContractRoutesTest::route)
         .collect(Collectors.toSet());
 
-    assertThat(served).isEqualTo(promised).hasSize(67);
+    assertThat(served).isEqualTo(promised).hasSize(69);
   }
 
   @Test

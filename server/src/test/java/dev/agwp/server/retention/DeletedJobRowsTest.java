@@ -35,9 +35,10 @@ final class DeletedJobRowsTest {
     new StepCalls(api, logged.jobId(), 1).resume().fanOut("split", 1);
     String waiting = api.aQueuedJob("\"after\": [\"" + logged.jobId() + "\"]", "\"sequence_key\": \"k\", \"sequence_mode\": \"cancel\"",
         "\"start_by\": \"" + Instant.now().plus(Duration.ofDays(1)).truncatedTo(ChronoUnit.SECONDS) + "\"");
+    api.post("/v1/signals", "{\"job_id\": \"" + waiting + "\", \"name\": \"approval\"}").ok();
     assertThat(tablesWithRowsOfJobs(database)).contains("attestation", "job_artifact", "job_artifact_chunk", "job_attempt_error", "job_child",
         "job_deadline", "job_definition", "job_dependency", "job_label", "job_log_chunk", "job_sequence", "job_step", "reusable_result",
-        "sequence_member");
+        "sequence_member", "job_signal");
     api.cancel(waiting).ok();
     api.cancel(logged.jobId()).ok();
     await().until(() -> database.number("select count(*) from job where finished_at is null") == 0);

@@ -31,7 +31,7 @@ final class EveryPlanTest {
   private static final Set<String> GROWING =
       Set.of("job", "job_label", "job_dependency", "attestation", "lease", "lease_path", "integration", "integration_path", "audit_event",
           "job_log_chunk", "job_attempt_error", "job_artifact", "job_artifact_chunk", "reusable_result", "gate", "enqueue_request", "job_deadline",
-          "job_sequence", "sequence_member", "job_step", "job_child", "job_definition", "key_claims");
+          "job_sequence", "sequence_member", "job_step", "job_child", "job_definition", "key_claims", "job_signal");
   /** The first ones store rows from arrays, whose type no plan knows without them. Searches have {@link SearchIndexesTest}. */
   private static final Set<String> NOT_EXPLAINED =
       Set.of("AttestationMapper.store", "AuditMapper.seal", "SearchMapper.search", "SearchMapper.searchedTo", "SearchMapper.lockFound",
@@ -74,6 +74,7 @@ final class EveryPlanTest {
       "insert into reusable_result select n, 'q', md5(cast(n as text)), n, true, 1 from numbers",
       "insert into job_artifact select n, 1, 'f', 0, 1, 'd', false, 'file' from numbers",
       "insert into job_step select n, 's', 1, 0, null, 1, false, 1, 'local|w', n from numbers",
+      "insert into job_signal select n, 's', 'local', 'r' || n, n, '{}' from numbers",
       "insert into job_child select n, 1, 0, 'j' || n from numbers", "insert into key_claims select 'q', 'k' || n, n, 1 from numbers",
       "insert into lease_repo (repo, last_token, last_sequence) select 'r', max(n), max(n) from numbers",
       "insert into lease (repo, fencing_token, lease_id, paths, holder, request_id, state, acquired_at, expires_at) "

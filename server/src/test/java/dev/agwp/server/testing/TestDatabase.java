@@ -372,6 +372,7 @@ public final class TestDatabase implements AutoCloseable {
     all.addAll(rows("select seq, attempt, number, start_offset, octet_length(data) from job_artifact_chunk order by 1, 2, 3, 4"));
     all.addAll(rows("select * from job_attempt_error order by seq, attempt"));
     all.addAll(rows("select * from job_step order by seq, number"));
+    all.addAll(rows("select * from job_signal order by seq, name"));
     all.addAll(rows("select * from job_child order by seq, step_number, place"));
     all.addAll(rows("select name, url, secret, queue, kinds, paused from webhook order by name"));
     // Without the end of its life, which the server of who waits moves on all the time.

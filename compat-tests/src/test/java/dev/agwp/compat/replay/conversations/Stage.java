@@ -41,16 +41,18 @@ final class Stage {
     }
     boolean ofJobs = isOfJobs(request, schemas);
     boolean ofJob = path.contains("{job_id}");
+    boolean needsJobs = ofJobs || ofJob || path.contains("{queue}") || request.path("properties").has("queues") || isListOf(operation, "/v1/jobs")
+        || isListOf(operation, "/v1/queues") || path.startsWith("/v1/job-");
     if (path.contains("/contract")) {
       // The other operations need a queue without a contract.
       if (request.isMissingNode()) {
         script.setUp("setQueueContract", "/v1/queues/" + script.name() + "/contract", NODES.objectNode().set("document", document()), null);
       }
-    } else
-      if (ofJobs || ofJob || path.contains("{queue}") || request.path("properties").has("queues") || isListOf(operation, "/v1/jobs")
-          || isListOf(operation, "/v1/queues") || path.startsWith("/v1/job-")) {
-            prepareJobs(operation, ofJobs || ofJob && request.path("properties").has("worker"), uses);
-          }
+    } else if (path.equals("/v1/signals")) {
+      script.enqueue(uses);
+    } else if (needsJobs) {
+      prepareJobs(operation, ofJobs || ofJob && request.path("properties").has("worker"), uses);
+    }
     if (path.contains("{job_change_id}")) {
       script.jobChange();
     } else if (path.startsWith("/v1/gates") && operation.method().equals("get")) {
@@ -106,6 +108,10 @@ final class Stage {
     if (path.contains("{job_id}")) {
       return givenForJob(script, use);
     }
+    if (path.equals("/v1/signals")) {
+      Given given = given(script, use);
+      return new Given(given.values(), Map.of("name", Map.of("job_id", given.values().get("job_id"))));
+    }
     return given(script, path.contains("{lease_id}") || path.equals("/v1/integrations") ? lease(use) : use);
   }
 
@@ -140,6 +146,7 @@ final class Stage {
     return new Given(values, Map.of(
         // Else a failed job would be claimable again at a moment that chance decides.
         "terminal", Map.of("retry_delay_seconds", NODES.numberNode(Script.LEASE_SECONDS)),
+        "until", Map.of("duration_milliseconds", NODES.numberNode(Script.LEASE_SECONDS * 1_000L)),
         // An artifact begins at offset 0.
         "executable", Map.of("offset", NODES.numberNode(0)),
         // Whichever of the two is varied, no job of another conversation is changed.

@@ -206,6 +206,7 @@ create table job (
   blocked_by text,
   expired_attempt bigint,
   contract_revision integer,
+  has_waited boolean,
   primary key (seq)
 );
 create index job_by_state on job (queue, state, seq);
@@ -344,6 +345,17 @@ create table job_sequence (
   primary key (queue, sequence_key)
 );
 
+create table job_signal (
+  seq bigint not null,
+  name text not null,
+  principal text not null,
+  request_id text,
+  sent_at bigint not null,
+  value text not null,
+  primary key (seq, name)
+);
+create unique index job_signal_by_request on job_signal (request_id, principal) where request_id is not null;
+
 create table job_step (
   seq bigint not null,
   name text not null,
@@ -357,6 +369,8 @@ create table job_step (
   saved_at bigint not null,
   released_attempts bigint,
   released_by text,
+  wake_at bigint,
+  signal text,
   primary key (seq, name)
 );
 

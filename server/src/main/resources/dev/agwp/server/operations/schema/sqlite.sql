@@ -201,6 +201,7 @@ create table job (
   summary text,
   result text,
   contract_revision integer,
+  has_waited integer,
   primary key (seq)
 ) strict;
 create index job_by_state on job (queue, state, seq);
@@ -339,6 +340,17 @@ create table job_sequence (
   primary key (queue, sequence_key)
 ) strict, without rowid;
 
+create table job_signal (
+  seq integer not null,
+  name text not null,
+  principal text not null,
+  request_id text,
+  sent_at integer not null,
+  value text not null,
+  primary key (seq, name)
+) strict;
+create unique index job_signal_by_request on job_signal (request_id, principal) where request_id is not null;
+
 create table job_step (
   seq integer not null,
   name text not null,
@@ -352,6 +364,8 @@ create table job_step (
   saved_at integer not null,
   released_attempts integer,
   released_by text,
+  wake_at integer,
+  signal text,
   primary key (seq, name)
 ) strict;
 

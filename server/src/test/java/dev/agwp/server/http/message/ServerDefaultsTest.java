@@ -133,8 +133,9 @@ final class ServerDefaultsTest {
       Api api = own.serve();
       StepCalls job = StepCalls.ofClaimedJob(api);
       IntStream.range(0, 100).forEach(i -> job.save("s" + i).ok());
+      boolean forSignal = job.waitIn("nap", "\"duration_milliseconds\": 0").ok().get("step").has("signal");
       String revision = job.fanOut("split", 101).at("/step/revision").asText();
-      return Map.of("SaveStepRequest.revision", revision,
+      return Map.of("SaveStepRequest.revision", revision, "WaitInStepRequest.signal", String.valueOf(forSignal),
           "listJobSteps.page_size", String.valueOf(api.get("/v1/jobs/" + job.jobId() + "/steps").ok().get("steps").size()),
           "listDependencies.page_size", String.valueOf(api.get("/v1/jobs/" + job.jobId() + "/dependencies").ok().get("jobs").size()));
     }

@@ -19,6 +19,10 @@ public record StepCalls(Api api, String jobId, long token) {
     return call("steps", name, fields);
   }
 
+  public Answer waitIn(String name, String... fields) {
+    return call("steps/wait", name, fields);
+  }
+
   public Answer find(String name, String... fields) {
     return call("steps/find", name, fields);
   }
