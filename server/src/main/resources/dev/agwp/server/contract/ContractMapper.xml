@@ -52,22 +52,24 @@
   <!-- One statement reads both states, so that a job cannot escape the check by changing its state. Only job_by_state has this order. -->
   <select id="unfinishedJobs" resultType="dev.agwp.server.contract.ContractMapper$StoredJob">
     with queued as materialized (
-      select seq, job_id, queue
+      select seq
         from job
        where queue = #{queue} and (state, seq) &gt; ('queued', #{afterSeq}) and state &lt;= 'queued'
        order by state, seq
        limit #{jobsMax}
     ),
     claimed as materialized (
-      select seq, job_id, queue
+      select seq
         from job
        where queue = #{queue} and (state, seq) &gt; ('claimed', #{afterSeq}) and state &lt;= 'claimed'
        order by state, seq
        limit #{jobsMax}
-    )
+    ),
+    page as materialized (select seq as page_seq from queued union all select seq from claimed order by page_seq limit #{jobsMax})
     select <include refid="stored_job"/>
-      from (select seq, job_id, queue from queued union all select seq, job_id, queue from claimed order by seq limit #{jobsMax}) as job
-     order by seq
+      from page cross join job
+     where seq = page_seq
+     order by page_seq
   </select>
 
   <select id="outdatedJobs" resultType="dev.agwp.server.contract.ContractMapper$StoredJob">
