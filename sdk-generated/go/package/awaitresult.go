@@ -8,8 +8,24 @@ import (
 
 // AwaitResult waits as [Client.AwaitJob] does, and returns the job's result. It returns the errors of [Client.AwaitJob] and
 // [JobTypeWithResult.ResultOf]; a timeout is an [UnfinishedError].
+//
+// If a job with the sequence mode replace has superseded the job, as in a debounce, AwaitResult waits for that successor instead. It follows
+// any number of successors within the one timeout.
 func (t JobTypeWithResult[P, R]) AwaitResult(ctx context.Context, client *Client, jobID string, timeout time.Duration) (none R, err error) {
-	job, err := client.AwaitJob(ctx, jobID, timeout)
+	deadline := time.Now().Add(max(0, timeout))
+	job, err := client.awaitJob(ctx, jobID, deadline, awaitPollMax)
+	for err == nil && job.State == JobStateCancelled && job.SupersededBy != nil && orEmpty(job.Type) == t.Name {
+		var successor *Job
+		if successor, err = client.awaitJob(ctx, *job.SupersededBy, deadline, 0); err != nil {
+			break
+		}
+		if orEmpty(successor.SequenceMode) != string(SequenceModeReplace) {
+			break
+		}
+		if job = successor; job.FinishedAt == nil && orEmpty(job.Type) == t.Name {
+			job, err = client.awaitJob(ctx, job.JobId, deadline, awaitPollMax)
+		}
+	}
 	if err != nil {
 		return none, err
 	}

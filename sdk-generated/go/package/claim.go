@@ -74,7 +74,7 @@ func (j *ClaimedJob) Log() io.Writer {
 }
 
 // IsLost is true once somebody else may work on the job: stop, and touch nothing outside any more. The context of the handler is
-// cancelled then, with the cause [ErrClaimLost] or [ErrWaitingForChildren].
+// cancelled then, with the cause [ErrClaimLost], [ErrWaiting] or [ErrWaitingForChildren].
 func (j *ClaimedJob) IsLost() bool {
 	j.claim.mutex.Lock()
 	defer j.claim.mutex.Unlock()
@@ -108,15 +108,15 @@ type claim struct {
 	secrets     *secrets
 	unreachable *throttle
 	steps       *steps
-	// mayBeReleased is set while a step that waits for children is being saved.
+	// mayBeReleased is set while a step that may wait is being saved.
 	mayBeReleased atomic.Bool
 
 	mutex     sync.Mutex
 	state     claimState
 	whyLost   string
 	cancelled bool
-	// waiting is set if the state is claimLost only because the job waits for its children.
-	waiting   bool
+	// waiting is the handler's cause if the state is claimLost only because the job waits in a step.
+	waiting   error
 	leaseEnds time.Time
 	next      *time.Timer
 	watch     *time.Timer
@@ -182,7 +182,7 @@ func (c *claim) wasCancelled() bool {
 func (c *claim) isWaiting() bool {
 	c.mutex.Lock()
 	defer c.mutex.Unlock()
-	return c.waiting
+	return c.waiting != nil
 }
 
 func (c *claim) errUnlessHeld() error {
@@ -191,8 +191,8 @@ func (c *claim) errUnlessHeld() error {
 	switch {
 	case c.state == claimHeld && !c.steps.closed.Load():
 		return nil
-	case c.waiting:
-		return ErrWaitingForChildren
+	case c.waiting != nil:
+		return c.waiting
 	case c.state == claimLost:
 		return fmt.Errorf("%w: %s", ErrClaimLost, c.whyLost)
 	}
@@ -350,7 +350,9 @@ func (c *claim) stop(why string, cause error) {
 	if c.state == claimHeld {
 		c.state = claimLost
 		c.whyLost = why
-		c.waiting = cause == ErrWaitingForChildren
+		if errors.Is(cause, ErrWaiting) {
+			c.waiting = cause
+		}
 		c.log.abort()
 		c.stopHandler(cause)
 		c.steps.end(cause)

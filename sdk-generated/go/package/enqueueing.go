@@ -55,7 +55,11 @@ func hasRequestIDs(body any) bool {
 
 // checkKeys rejects a key that is not UTF-8. Its invalid bytes would all be written as U+FFFD, so different keys would become equal.
 func checkKeys(body any) error {
-	for _, job := range jobsIn(body) {
+	jobs := jobsIn(body)
+	if signal, isSignal := body.(SignalJobRequest); isSignal {
+		jobs = []EnqueueJobRequest{{UniqueKey: signal.UniqueKey}}
+	}
+	for _, job := range jobs {
 		for name, key := range map[string]*string{"unique_key": job.UniqueKey, "sequence_key": job.SequenceKey} {
 			if key != nil && !utf8.ValidString(*key) {
 				return fmt.Errorf("agwp: %s must be UTF-8, got %q; write bytes in hex", name, *key)

@@ -107,6 +107,12 @@ var ErrClaimLost = errors.New("agwp: the claim was lost")
 // ErrWorkerClosed is the cause ([context.Cause]) of a handler's cancelled context when its worker closes.
 var ErrWorkerClosed = errors.New("agwp: the worker closes")
 
+// terminalError makes the job dead if the handler returns it.
+type terminalError interface {
+	error
+	reason() string
+}
+
 func noAnswer(detail string, cause error) error {
 	return &NoAnswerError{&Error{Code: CodeUnavailable, Detail: detail, cause: cause}}
 }

@@ -1,6 +1,7 @@
 package agwp
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -69,6 +70,22 @@ func (t JobType[P]) Request(payload P, overrides ...EnqueueJobRequest) (EnqueueJ
 		}
 	}
 	return request, nil
+}
+
+// Schedule creates or updates a schedule that enqueues jobs of this type. A new schedule needs settings.Cron. If settings.Job is set, it
+// overrides the defaults, as in [JobType.Request]. Defaults that apply only to a single job, such as DelaySeconds and RequestId, are
+// omitted. It returns the errors of [JobType.Request] and [Client.UpdateSchedule].
+func (t JobType[P]) Schedule(ctx context.Context, client *Client, schedule string, payload P, settings UpdateScheduleRequest) (*Schedule, error) {
+	defaults := &t.Defaults
+	defaults.RunAt, defaults.DelaySeconds, defaults.MaxDelaySeconds, defaults.StartBy = nil, nil, nil, nil
+	defaults.RequestId, defaults.SequenceVersion = nil, nil
+	defaults.Name, defaults.After, defaults.OnDependencyFailure = nil, nil, nil
+	job, err := t.Request(payload, *cmp.Or(settings.Job, &EnqueueJobRequest{}))
+	if err != nil {
+		return nil, err
+	}
+	settings.Job = &job
+	return client.UpdateSchedule(ctx, schedule, settings)
 }
 
 func (t JobType[P]) checkName() error {

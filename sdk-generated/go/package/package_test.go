@@ -17,7 +17,7 @@ func Test_the_snippets_of_the_readme_are_those_of_the_examples(t *testing.T) {
 	for _, example := range must(filepath.Glob("examples/*/*.go"))(t) {
 		examples += string(must(os.ReadFile(example))(t))
 	}
-	equal(t, "snippets", len(snippets(t, "go")), 11)
+	equal(t, "snippets", len(snippets(t, "go")), 13)
 	equal(t, "snippets of no language", len(snippets(t, "")), len(snippets(t, "go"))+len(snippets(t, "sh")))
 	for _, code := range snippets(t, "go") {
 		if !strings.Contains(examples, code) {

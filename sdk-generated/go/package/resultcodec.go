@@ -12,6 +12,10 @@ const reasonInvalidResult = "invalid_result"
 // unstorableResultError makes the job dead, because a retry would repeat work that is done.
 type unstorableResultError struct{ error }
 
+func (unstorableResultError) reason() string {
+	return reasonInvalidResult
+}
+
 // checkResult returns an error if the server would reject the outcome's result.
 func checkResult(outcome Outcome) error {
 	if completion, _, _ := outcome.report(); completion != nil && completion.Result != nil {
@@ -22,11 +26,19 @@ func checkResult(outcome Outcome) error {
 	return nil
 }
 
-// encodeResult returns the stored form of a value: a JSON object as it is, null as nil, and anything else as {"value": ...}.
 func encodeResult(value any) (Object, error) {
-	wrapped, err := encodeObject(Object{"value": value})
+	encoded, err := encodeStored(value)
 	if err != nil {
 		return nil, unstorableResultError{fmt.Errorf("agwp: cannot encode the handler's result: %w", err)}
+	}
+	return encoded, nil
+}
+
+// encodeStored returns the stored form of a result or a signal: a JSON object as it is, null as nil, and anything else as {"value": ...}.
+func encodeStored(value any) (Object, error) {
+	wrapped, err := encodeObject(Object{"value": value})
+	if err != nil {
+		return nil, err
 	}
 	switch result := wrapped["value"].(type) {
 	case nil:
@@ -38,7 +50,7 @@ func encodeResult(value any) (Object, error) {
 	}
 }
 
-// decodeResult reverses encodeResult. It tries the whole object first, because R itself can have a field named value.
+// decodeResult reverses encodeResult.
 func decodeResult[R any](stored Object) (R, error) {
 	if stored == nil {
 		result, err := decodeAs[R](nil, "result")
@@ -47,9 +59,14 @@ func decodeResult[R any](stored Object) (R, error) {
 		}
 		return result, err
 	}
-	result, err := decodeAs[R](map[string]any(stored), "result")
+	return decodeStored[R](stored, "result")
+}
+
+// decodeStored tries the whole object first, because R itself can have a field named value.
+func decodeStored[R any](stored Object, root string) (R, error) {
+	result, err := decodeAs[R](map[string]any(stored), root)
 	if member := stored["value"]; err != nil && member != nil && len(stored) == 1 {
-		return decodeAs[R](member, "result")
+		return decodeAs[R](member, root)
 	}
 	return result, err
 }

@@ -30,12 +30,18 @@ func (t JobTypeWithResult[P, R]) Passed(summary string, result R) (Verdict, erro
 	if err != nil {
 		return Verdict{}, err
 	}
-	if !reflect.DeepEqual(result, received) {
-		if found := difference(reflect.ValueOf(&result).Elem(), reflect.ValueOf(&received).Elem(), "result", 0); found != "" {
-			return Verdict{}, t.changedResult(found)
-		}
+	if found := changeIn(result, received, "result"); found != "" {
+		return Verdict{}, t.changedResult(found)
 	}
 	return Passed(summary).WithResult(encoded), nil
+}
+
+// changeIn describes how a value differs after decoding, or returns "".
+func changeIn[T any](sent, received T, root string) string {
+	if reflect.DeepEqual(sent, received) {
+		return ""
+	}
+	return difference(reflect.ValueOf(&sent).Elem(), reflect.ValueOf(&received).Elem(), root, 0)
 }
 
 // receive decodes a result that the worker is about to report.

@@ -13,18 +13,23 @@ import (
 
 const stepRetryPauseMax = time.Second
 
-// ErrWaitingForChildren means that [ClaimedJob.Children] has released the claim until the children finish. Return it from the handler. It is
-// not a failure, and is also the cause ([context.Cause]) of the handler's cancelled context.
-var ErrWaitingForChildren = errors.New("agwp: the job waits for its children")
+// ErrWaiting means that the claim has been released because the job sleeps, or waits for a signal. Return it from the handler. It is not a
+// failure, and is also the cause ([context.Cause]) of the handler's cancelled context.
+var ErrWaiting = errors.New("agwp: the job waits")
+
+// ErrWaitingForChildren means that [ClaimedJob.Children] has released the claim until the children finish. It wraps [ErrWaiting], and is
+// handled in the same way.
+var ErrWaitingForChildren = fmt.Errorf("%w for its children", ErrWaiting)
 
 // stepStore is the part of [Client] that agwptest replaces.
 type stepStore interface {
 	FindStep(ctx context.Context, jobID string, request FindStepRequest) (*FindStepResponse, error)
 	SaveStep(ctx context.Context, jobID string, request SaveStepRequest) (*SaveStepResponse, error)
+	WaitInStep(ctx context.Context, jobID string, request WaitInStepRequest) (*SaveStepResponse, error)
 }
 
-// InvalidStepError means that a retry cannot complete a step. The job becomes dead whatever the handler returns, and later calls of [RunStep]
-// and [ClaimedJob.Children] in the attempt return the same error.
+// InvalidStepError means that a retry cannot complete a step. The job becomes dead whatever the handler returns, and later steps,
+// children and waits in the attempt return the same error.
 type InvalidStepError struct {
 	// Reason is the reason of the job's last error. It is children_mismatch if the requested children differ from the stored ones, and
 	// invalid_step if a value cannot be stored, or the stored step does not fit the call.
@@ -98,15 +103,12 @@ func RunStep[T any](ctx context.Context, job *ClaimedJob, name string, function 
 // A child cannot have a RequestId, UniqueKey or SequenceKey. Names, retries and other errors are as for [RunStep].
 func (j *ClaimedJob) Children(ctx context.Context, name string, jobs []EnqueueJobRequest) ([]Job, error) {
 	c := j.claim
-	// The steps that wait for this call cannot finish before it.
-	enclosing := c.steps.enclosing(ctx)
-	c.steps.running.add(-enclosing)
-	defer c.steps.running.add(enclosing)
+	defer c.steps.suspendEnclosing(ctx)()
 	return useStepName(c, name, func() ([]Job, error) {
 		saved, err := c.saveStep(ctx, SaveStepRequest{Name: name, Jobs: jobs, Wait: Ptr(true)})
 		if isRejectedContent(err) {
-			if found, err := c.findStep(ctx, name, nil); err == nil && found.Step != nil && !found.Step.Wait {
-				return nil, invalidStep("step %q has no children, because an earlier attempt used the name for a value", name)
+			if found, err := c.findStep(ctx, name, nil); err == nil && found.Step != nil && stepKind(*found.Step) != kindChildren {
+				return nil, invalidStep("step %q has no children, because an earlier attempt used the name for %s", name, stepKind(*found.Step))
 			}
 		}
 		if err != nil {
@@ -127,6 +129,23 @@ func (j *ClaimedJob) Children(ctx context.Context, name string, jobs []EnqueueJo
 			}
 		}
 	})
+}
+
+const (
+	kindValue    = "a value"
+	kindChildren = "children"
+)
+
+func stepKind(step Step) string {
+	switch {
+	case step.Signal != nil:
+		return "a signal"
+	case step.WakeAt != nil:
+		return "a sleep"
+	case step.Wait:
+		return kindChildren
+	}
+	return kindValue
 }
 
 func isRejectedContent(err error) bool {
@@ -175,8 +194,8 @@ func encodeStep[T any](name string, value T) (Object, error) {
 }
 
 func decodeStep[T any](step Step) (none T, err error) {
-	if step.Wait {
-		return none, invalidStep("step %q has no value, because an earlier attempt used the name for children", step.Name)
+	if kind := stepKind(step); kind != kindValue {
+		return none, invalidStep("step %q has no value, because an earlier attempt used the name for %s", step.Name, kind)
 	}
 	stored, err := decodeAs[T](step.Value["value"], "value")
 	if err != nil {
@@ -194,16 +213,25 @@ func (c *claim) findStep(ctx context.Context, name string, pageToken *string) (f
 	return found, err
 }
 
-func (c *claim) saveStep(ctx context.Context, request SaveStepRequest) (saved *SaveStepResponse, err error) {
+func (c *claim) saveStep(ctx context.Context, request SaveStepRequest) (*SaveStepResponse, error) {
 	request.Worker, request.FencingToken = c.label, c.fencingToken()
-	err = c.sendStepRequest(ctx, request.Wait != nil, func() (err error) {
-		saved, err = c.steps.store.SaveStep(ctx, c.job.JobId, request)
+	var waiting error
+	if request.Wait != nil {
+		waiting = ErrWaitingForChildren
+	}
+	return c.writeStep(ctx, waiting, func() (*SaveStepResponse, error) { return c.steps.store.SaveStep(ctx, c.job.JobId, request) })
+}
+
+// writeStep stops the handler with the cause waiting if the server releases the claim. That cause is nil for a step that cannot wait.
+func (c *claim) writeStep(ctx context.Context, waiting error, send func() (*SaveStepResponse, error)) (saved *SaveStepResponse, err error) {
+	err = c.sendStepRequest(ctx, waiting != nil, func() (err error) {
+		saved, err = send()
 		var applied *IgnoredFieldsError
 		if errors.As(err, &applied) {
 			saved, _ = applied.Result.(*SaveStepResponse)
 		}
 		if saved != nil && saved.Waiting {
-			c.stop("it waits for its children", ErrWaitingForChildren)
+			c.stop("it waits in a step", waiting)
 		}
 		return err
 	})

@@ -17,7 +17,7 @@ type steps struct {
 	// turn allows one request at a time, so that no request mistakes the release by another for a lost claim.
 	turn      chan struct{}
 	usedNames sync.Map
-	// running counts the calls of RunStep, except those whose function is in a call of Children.
+	// running counts the calls of RunStep, except those whose function is in a call that may release the claim.
 	running activity
 	// closed is set when the handler and its steps have returned.
 	closed atomic.Bool
@@ -68,6 +68,13 @@ func (s *steps) close() {
 func (s *steps) call(ctx context.Context, function func(context.Context)) {
 	depth, _ := ctx.Value(s).(int)
 	function(context.WithValue(ctx, s, depth+1))
+}
+
+// suspendEnclosing excludes the caller's own steps from the running ones until resume is called, because they cannot finish before it.
+func (s *steps) suspendEnclosing(ctx context.Context) (resume func()) {
+	enclosing := s.enclosing(ctx)
+	s.running.add(-enclosing)
+	return func() { s.running.add(enclosing) }
 }
 
 // enclosing returns how many step functions the caller is in. The context reveals those of other goroutines, and the stack reveals those that

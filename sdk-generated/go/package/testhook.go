@@ -27,5 +27,6 @@ func init() {
 	testhook.WithRoundTripper = func(roundTripper http.RoundTripper) ClientOption {
 		return func(options *clientOptions) { options.roundTripper = roundTripper }
 	}
+	testhook.EncodeSignal = encodeSignal
 	testhook.Decode = func(payload Object, into any) error { return decodeInto(map[string]any(payload), into, "payload") }
 }

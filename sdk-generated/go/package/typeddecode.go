@@ -11,7 +11,7 @@ import (
 	"agwp.dev/go/internal/limits"
 )
 
-// decodeAs decodes a payload, a result or a step's value, which root names. It rejects what encoding/json would turn into a zero value.
+// decodeAs decodes a payload, a result, a signal or a step's value, which root names. It rejects what encoding/json would turn into a zero value.
 // Its errors name the path and the expected type, and never the value.
 func decodeAs[T any](value any, root string) (none T, err error) {
 	var decoded T
@@ -22,7 +22,7 @@ func decodeAs[T any](value any, root string) (none T, err error) {
 }
 
 func decodeInto(value, into any, root string) error {
-	t, check := reflect.TypeOf(into).Elem(), shapeCheck{needsKnownField: root == "result"}
+	t, check := reflect.TypeOf(into).Elem(), shapeCheck{needsKnownField: root == "result" || root == "signal"}
 	prepared, problem := check.prepare(value, t)
 	if problem == nil {
 		if decodeValue(prepared, into, true) == nil {

@@ -54,7 +54,7 @@ type Listener struct {
 	Claimed func(job Job)
 	// Reported hears that the server has taken the outcome.
 	Reported func(job Job, outcome Outcome)
-	// Released hears that the claim went back unused, since the worker closes, the handler postponed the job, or the job waits for children.
+	// Released hears that the claim went back unused, since the worker closes, the handler postponed the job, or the job waits in a step.
 	Released func(job Job)
 	// Lost hears that the claim was lost or the job timed out, so the handler was stopped and nothing is reported; why is in words.
 	Lost func(job Job, why string)
@@ -587,13 +587,14 @@ func runHandler(handling context.Context, handler Handler, job *ClaimedJob, fail
 			return outcome
 		}
 	}
-	message, unstorable := mask(err.Error()), errors.As(err, new(unstorableResultError))
-	if unstorable || handling.Err() == nil {
+	message := mask(err.Error())
+	var terminal terminalError
+	if errors.As(err, &terminal) || handling.Err() == nil {
 		slog.Warn("agwp: the handler failed", "job_id", job.ID(), "error", message)
 		fmt.Fprint(failures, mask(describeError(err)))
 	}
-	if unstorable {
-		return Dead(reasonInvalidResult, cut(message))
+	if terminal != nil {
+		return Dead(terminal.reason(), cut(message))
 	}
 	return Retry("handler_failed", cut(message))
 }

@@ -19,7 +19,7 @@ import (
 const textCharsMax = 4096
 
 // NewJob builds the job that [agwp.JobType.Enqueue] would create, without a server, and fails the test if [agwp.JobType.Request] fails.
-// You can change the job's fields, such as Attempts, before you pass it to [Run] or [Claim].
+// You can change the job's fields, such as Attempts and ScheduledFor, before you pass it to [Run] or [Claim].
 func NewJob[P any](t testing.TB, jobType agwp.JobType[P], payload P, overrides ...agwp.EnqueueJobRequest) agwp.Job {
 	t.Helper()
 	request, err := jobType.Request(payload, overrides...)
@@ -77,7 +77,7 @@ type Attempt struct {
 
 // Run claims a job as [Claim] does and calls the handler as a worker would. To test typed handlers with their middleware, pass
 // [agwp.Router.Handler]. The job's timeout is the context's deadline, but Run does not enforce it. Each run starts without
-// steps; to resume a run or to supply the outcomes of children, use [Steps].
+// steps; to resume a run or to supply signals and the outcomes of children, use [Steps]. Sleeps return immediately.
 //
 // Run sets Err if the server would reject the payload or the outcome, for example for a result over 256 KiB or a string with U+0000. The outcome
 // then has the reason invalid_result or outcome_refused.

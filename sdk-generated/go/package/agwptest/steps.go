@@ -16,11 +16,15 @@ type Steps struct {
 	// Child supplies the outcome of each child, and is called once for each. Any outcome but Passed and Failed makes the child dead. While
 	// Child is nil, children are unfinished, so [agwp.ClaimedJob.Children] returns [agwp.ErrWaitingForChildren].
 	Child func(request agwp.EnqueueJobRequest) agwp.Outcome
+	// Signals holds the value of each signal by name, as for [agwp.SendSignal]; nil is a signal without a value. A wait for any other name
+	// times out immediately, and also in later runs.
+	Signals map[string]any
 	// Strict has no effect, because every run checks the server's limits.
 	Strict bool
 
-	mutex sync.Mutex
-	saved map[string]*savedStep
+	mutex  sync.Mutex
+	saved  map[string]*savedStep
+	sleeps []Sleep
 }
 
 type savedStep struct {
@@ -60,8 +64,8 @@ func (s stepStore) SaveStep(_ context.Context, jobID string, request agwp.SaveSt
 		return nil, err
 	}
 	saved := s.findOrAdd(jobID, request)
-	if saved.step.Wait != (request.Wait != nil) {
-		return nil, &agwp.Error{Status: http.StatusBadRequest, Code: agwp.CodeInvalidArgument, Detail: "the step was saved with another value of wait"}
+	if saved.step.WakeAt != nil || saved.step.Wait != (request.Wait != nil) {
+		return nil, nameInUse(request.Name)
 	}
 	for i := len(saved.finished); i < len(saved.requests) && s.Child != nil; i++ {
 		child, err := finishedJob(saved.requests[i], s.Child(saved.requests[i]))
@@ -82,11 +86,24 @@ func (s stepStore) findOrAdd(jobID string, request agwp.SaveStepRequest) *savedS
 	for i := range request.Jobs {
 		step.Children = append(step.Children, fmt.Sprintf("%s-%d-%d", jobID, len(s.saved), i))
 	}
+	return s.add(&savedStep{step: step, requests: request.Jobs})
+}
+
+func (s stepStore) add(saved *savedStep) *savedStep {
 	if s.saved == nil {
 		s.saved = map[string]*savedStep{}
 	}
-	s.saved[request.Name] = &savedStep{step: step, requests: request.Jobs}
-	return s.saved[request.Name]
+	s.saved[saved.step.Name] = saved
+	return saved
+}
+
+func nameInUse(name string) error {
+	return &agwp.Error{
+		Status:      http.StatusBadRequest,
+		Code:        agwp.CodeInvalidArgument,
+		Detail:      fmt.Sprintf("name %s is that of another kind of step of this job; use another name", name),
+		FieldErrors: []agwp.FieldError{{Field: "name"}},
+	}
 }
 
 func finishedJob(request agwp.EnqueueJobRequest, outcome agwp.Outcome) (agwp.Job, error) {

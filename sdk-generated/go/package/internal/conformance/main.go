@@ -70,6 +70,7 @@ type command struct {
 
 	typedCommand
 	stepCommand
+	signalCommand
 }
 
 type event map[string]any
@@ -126,7 +127,7 @@ func (d *driver) do(c command) {
 		if err := d.start(c); err != nil {
 			d.tell(event{"event": "invalid", "message": err.Error()})
 		}
-	case "finish", "postpone", "burn", "progress", "log", "step", "children", "step_beside_children":
+	case "finish", "postpone", "burn", "progress", "log", "step", "children", "step_beside_children", "sleep", "wait_for_signal":
 		if latest, runs := d.handlers.Load(c.JobID); runs {
 			d.pass(c, latest.(*handler))
 		}
@@ -138,7 +139,7 @@ func (d *driver) do(c command) {
 			closeAll(workers)
 			d.tell(event{"event": "closed"})
 		}()
-	case "enqueue_sum", "enqueue_sample", "enqueue_named", "await_job", "await_result", "sign", "verify":
+	case "enqueue_sum", "enqueue_sample", "enqueue_named", "await_job", "await_result", "sign", "verify", "send_signal", "schedule_sum":
 		d.calls.Add(1)
 		go func() {
 			defer d.calls.Done()
@@ -247,7 +248,11 @@ func (d *driver) handle(ctx context.Context, job *agwp.ClaimedJob, start command
 	mine := &handler{job, make(chan command, ordersMax)}
 	d.handlers.Store(job.ID(), mine)
 	defer d.handlers.CompareAndDelete(job.ID(), mine)
-	d.tell(event{"event": "claimed", "job_id": job.ID(), "attempts": job.Attempts(), "fencing_token": job.FencingToken()})
+	claimed := event{"event": "claimed", "job_id": job.ID(), "attempts": job.Attempts(), "fencing_token": job.FencingToken()}
+	if scheduledFor := job.Job().ScheduledFor; scheduledFor != nil {
+		claimed["scheduled_for_ms"] = scheduledFor.UnixMilli()
+	}
+	d.tell(claimed)
 	if start.Quick && job.Payload()["hold"] != true {
 		return agwp.Passed(""), nil
 	}
@@ -276,6 +281,12 @@ func (d *driver) handle(ctx context.Context, job *agwp.ClaimedJob, start command
 					return agwp.Passed(""), nil
 				} else if waiting != nil {
 					return nil, waiting
+				}
+			case "sleep", "wait_for_signal":
+				if err := d.wait(ctx, job, c); errors.Is(err, agwp.ErrWaiting) && c.Swallow {
+					return agwp.Passed(""), nil
+				} else if err != nil {
+					return nil, err
 				}
 			default:
 				d.burn(c)

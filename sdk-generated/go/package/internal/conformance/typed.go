@@ -47,7 +47,7 @@ type script struct {
 
 var typedCommands = map[string]func(command) (event, error){
 	"enqueue_sum": enqueueSum, "enqueue_sample": enqueueSample, "await_job": awaitJob, "sign": sign, "verify": verify,
-	"enqueue_named": enqueueNamed, "await_result": awaitResult,
+	"enqueue_named": enqueueNamed, "await_result": awaitResult, "send_signal": sendSignal, "schedule_sum": scheduleSum,
 }
 
 func (d *driver) respond(c command) {

@@ -11,7 +11,7 @@ import (
 const (
 	// ObjectBytes is the size limit of a payload or a result.
 	ObjectBytes = 256 << 10
-	// StepBytes is the size limit of a step's value.
+	// StepBytes is the size limit of a step's or a signal's value.
 	StepBytes = 64 << 10
 
 	depthMax = 64

@@ -8,6 +8,8 @@ var (
 	Run any
 	// WithRoundTripper is a func(http.RoundTripper) agwp.ClientOption that replaces a client's network.
 	WithRoundTripper any
+	// EncodeSignal is a func(string, any) (agwp.Object, error) that encodes the value of the named signal as a sender does.
+	EncodeSignal any
 	// Decode is a func(agwp.Object, any) error that decodes a payload as a worker does.
 	Decode any
 )
