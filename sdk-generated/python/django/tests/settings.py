@@ -16,7 +16,7 @@ def backend(**options):
 
 
 TASKS = {
-    "default": backend(TASK_MODULES=["testapp.sizes"]),
+    "default": backend(TASK_MODULES=["testapp.orders", "testapp.sizes"]),
     "retrying": backend(JOB_DEFAULTS={"max_attempts": 2, "non_retryable_reasons": "builtins.KeyError", "labels": ["shop"]}),
     "outbox-default": backend(OUTBOX_DATABASE="default"),
     "outbox-sqlite": backend(OUTBOX_DATABASE="sqlite"),

@@ -41,6 +41,7 @@ if TYPE_CHECKING:
         Middleware as Middleware,
         Router as Router,
     )
+    from agwp._signals import InvalidSignal as InvalidSignal, SignalError as SignalError, SignalTimeout as SignalTimeout
     from agwp._statement import job_statement as job_statement
     from agwp._states import JobState as JobState
     from agwp._typed_result import (
@@ -52,7 +53,7 @@ if TYPE_CHECKING:
     from agwp._worker.asynchronous import AsyncWorker as AsyncWorker
     from agwp._worker.claim import ClaimedJob as ClaimedJob
     from agwp._worker.log import LogWriter as LogWriter
-    from agwp._worker.steps import WaitingForChildren as WaitingForChildren
+    from agwp._worker.steps import JobWaiting as JobWaiting, WaitingForChildren as WaitingForChildren
     from agwp._worker.threaded import Worker as Worker, WorkerListener as WorkerListener
 
 __version__: str = "2.0.0.dev0"
@@ -80,6 +81,7 @@ _HOMES = {
     "Handler": "_router",
     "IgnoredFieldsError": "_errors",
     "InvalidResult": "_typed_result",
+    "InvalidSignal": "_signals",
     "InvalidStepError": "_errors",
     "JobFailed": "_router",
     "JobNotFinished": "_typed_result",
@@ -90,6 +92,7 @@ _HOMES = {
     "JobState": "_states",
     "JobType": "_job_type",
     "JobTypeWithResult": "_job_type",
+    "JobWaiting": "_worker.steps",
     "LogWriter": "_worker.log",
     "LostClaim": "_errors",
     "Middleware": "_router",
@@ -97,6 +100,8 @@ _HOMES = {
     "Outcome": "_outcome",
     "ResultError": "_typed_result",
     "Router": "_router",
+    "SignalError": "_signals",
+    "SignalTimeout": "_signals",
     "UnfencedServer": "_errors",
     "WaitingForChildren": "_worker.steps",
     "Worker": "_worker.threaded",

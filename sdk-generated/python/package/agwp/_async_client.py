@@ -7,12 +7,12 @@ import contextvars
 import os
 from concurrent.futures import ThreadPoolExecutor
 from types import TracebackType
-from typing import Callable, Optional, Type, TypeVar, Union
+from typing import Any, Callable, Optional, Type, TypeVar, Union
 
 from typing_extensions import Unpack
 
 import agwp
-from agwp._client import BreakableCalls, Client, transport_of
+from agwp._client import BreakableCalls, Client, successor_of, transport_of
 from agwp._connection import Breaker
 from agwp._errors import AgwpError
 from agwp._generated.async_operations import AsyncOperations
@@ -69,22 +69,36 @@ class AsyncClient(AsyncOperations):
 
     async def await_job(self, job_id: str, timeout: float) -> agwp.Job:
         """See :meth:`Client.await_job`."""
-        schedule = PollSchedule(timeout)
-        while True:
-            try:
-                job = await self.get_job(job_id, wait_seconds=schedule.start_poll())
-            except AgwpError as error:
-                # Sleeping on a closed client returns False.
-                if not transport_of(self._client).sleep(0) or (pause := schedule.pause_after(error)) is None:
-                    raise
-            else:
-                if job.finished_at is not None or (pause := schedule.pause()) is None:
-                    return job
-            await asyncio.sleep(pause)
+        return await self._poll(job_id, PollSchedule(timeout), until_finished=True)
 
     async def await_result(self, job_type: agwp.JobTypeWithResult[P, R], job_id: str, timeout: float) -> R:
         """See :meth:`Client.await_result`."""
-        return job_type.result_of(await self.await_job(job_id, timeout))
+        schedule = PollSchedule(timeout)
+        job = await self._poll(job_id, schedule, until_finished=True)
+        while successor_id := successor_of(job, job_type.type_name):
+            successor = await self._poll(successor_id, schedule, until_finished=False)
+            if successor.sequence_mode != "replace":
+                break
+            job = successor if successor.finished_at else await self._poll(successor_id, schedule, until_finished=True)
+        return job_type.result_of(job)
+
+    async def send_signal(
+        self,
+        name: str,
+        value: object = None,
+        *,
+        job_id: Optional[str] = None,
+        queue: Optional[str] = None,
+        unique_key: Optional[str] = None,
+        value_type: Any = None,
+        request_id: Optional[str] = None,
+    ) -> agwp.Signal:
+        """See :meth:`Client.send_signal`."""
+        # Imported here, so that importing the client does not load every message.
+        from agwp._signals import encode_signal
+
+        encoded = encode_signal(value, value_type, queue)
+        return await self.signal_job(name=name, value=encoded, job_id=job_id, queue=queue, unique_key=unique_key, request_id=request_id)
 
     async def close(self) -> None:
         """As :meth:`Client.close`."""
@@ -96,6 +110,20 @@ class AsyncClient(AsyncOperations):
 
     async def __aexit__(self, kind: Optional[Type[BaseException]], error: Optional[BaseException], trace: Optional[TracebackType]) -> None:
         await self.close()
+
+    async def _poll(self, job_id: str, schedule: PollSchedule, *, until_finished: bool) -> agwp.Job:
+        while True:
+            wait_seconds = schedule.start_poll()
+            try:
+                job = await self.get_job(job_id, wait_seconds=wait_seconds if until_finished else 0)
+            except AgwpError as error:
+                # Sleeping on a closed client returns False.
+                if not transport_of(self._client).sleep(0) or (pause := schedule.pause_after(error)) is None:
+                    raise
+            else:
+                if not until_finished or job.finished_at is not None or (pause := schedule.pause()) is None:
+                    return job
+            await asyncio.sleep(pause)
 
     async def _run(self, work: Callable[[Operations], A], breaker: Optional[Breaker] = None) -> A:
         if self._pid != os.getpid():

@@ -7,7 +7,7 @@ import os
 import re
 import ssl
 from types import TracebackType
-from typing import Optional, Type, TypeVar, Union
+from typing import Any, Optional, Type, TypeVar, Union
 from urllib.parse import urlsplit
 
 from typing_extensions import Unpack
@@ -102,20 +102,47 @@ class Client(Operations):
 
         Raises as :meth:`get_job` does if the server rejects the request, or is still unreachable after ``timeout``.
         """
-        schedule = PollSchedule(timeout)
-        while True:
-            try:
-                job = self.get_job(job_id, wait_seconds=schedule.start_poll())
-            except AgwpError as error:
-                if (pause := schedule.pause_after(error)) is None or not self._transport.sleep(pause):
-                    raise
-                continue
-            if job.finished_at is not None or (pause := schedule.pause()) is None or not self._transport.sleep(pause):
-                return job
+        return self._poll(job_id, PollSchedule(timeout), until_finished=True)
 
     def await_result(self, job_type: agwp.JobTypeWithResult[P, R], job_id: str, timeout: float) -> R:
-        """Waits as :meth:`await_job` does, and returns the job's decoded result. Also raises as :meth:`JobTypeWithResult.result_of` does."""
-        return job_type.result_of(self.await_job(job_id, timeout))
+        """Waits as :meth:`await_job` does, and returns the job's decoded result. Also raises as :meth:`JobTypeWithResult.result_of` does.
+
+        If a later job in the ``sequence_mode`` ``replace`` has cancelled the job, waits for that successor instead, within the same timeout.
+        """
+        schedule = PollSchedule(timeout)
+        job = self._poll(job_id, schedule, until_finished=True)
+        while successor_id := successor_of(job, job_type.type_name):
+            successor = self._poll(successor_id, schedule, until_finished=False)
+            if successor.sequence_mode != "replace":
+                break
+            job = successor if successor.finished_at else self._poll(successor_id, schedule, until_finished=True)
+        return job_type.result_of(job)
+
+    def send_signal(
+        self,
+        name: str,
+        value: object = None,
+        *,
+        job_id: Optional[str] = None,
+        queue: Optional[str] = None,
+        unique_key: Optional[str] = None,
+        value_type: Any = None,
+        request_id: Optional[str] = None,
+    ) -> agwp.Signal:
+        """Sends a value to :meth:`ClaimedJob.wait_for_signal`. Raises as :meth:`signal_job` does.
+
+        Args:
+            name: the name of the signal.
+            value: a model, a dataclass or any JSON value, encoded like a typed result. Omit it for a plain approval.
+            job_id: the job, unless ``queue`` and ``unique_key`` specify it.
+            value_type: the handler's type, which encodes and validates the value. Needed for an annotated type, such as ``agwp.Bytes``.
+            request_id: an idempotency key. Defaults to a random one, so that the client can retry the request.
+        """
+        # Imported here, so that importing the client does not load every message.
+        from agwp._signals import encode_signal
+
+        encoded = encode_signal(value, value_type, queue)
+        return self.signal_job(name=name, value=encoded, job_id=job_id, queue=queue, unique_key=unique_key, request_id=request_id)
 
     def close(self) -> None:
         """Ends the pauses between tries and the kept connections; calls that pause then raise what the last try did."""
@@ -127,8 +154,25 @@ class Client(Operations):
     def __exit__(self, kind: Optional[Type[BaseException]], error: Optional[BaseException], trace: Optional[TracebackType]) -> None:
         self.close()
 
+    def _poll(self, job_id: str, schedule: PollSchedule, *, until_finished: bool) -> agwp.Job:
+        while True:
+            wait_seconds = schedule.start_poll()
+            try:
+                job = self.get_job(job_id, wait_seconds=wait_seconds if until_finished else 0)
+            except AgwpError as error:
+                if (pause := schedule.pause_after(error)) is None or not self._transport.sleep(pause):
+                    raise
+                continue
+            if not until_finished or job.finished_at is not None or (pause := schedule.pause()) is None or not self._transport.sleep(pause):
+                return job
+
     def _call(self, call: Call[A]) -> A:
         return self._transport.carry(call, None, self._ignored_fields_warning)
+
+
+def successor_of(job: agwp.Job, type_name: Optional[str]) -> Optional[str]:
+    """Returns the ID of the job that superseded a cancelled job of the expected type."""
+    return job.superseded_by if job.state == "cancelled" and job.type == type_name else None
 
 
 def transport_of(client: Client) -> Transport:

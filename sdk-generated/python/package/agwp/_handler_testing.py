@@ -8,7 +8,7 @@ import logging
 import uuid
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime, timezone
+from datetime import datetime, timedelta, timezone
 from typing import Any, TypeVar, cast
 
 from agwp._client import Client
@@ -21,7 +21,7 @@ from agwp._server_limits import default_attempts, storable, violation
 from agwp._worker.claim import Claim, ClaimedJob, claim_of, steps_of
 from agwp._worker.heartbeats import Heartbeats
 from agwp._worker.log import LogUploader
-from agwp._worker.steps import WaitingForChildren
+from agwp._worker.steps import JobWaiting
 from agwp._worker.threaded import as_outcome, final_outcome, is_async, outcome_of_error
 
 P = TypeVar("P")
@@ -40,6 +40,7 @@ class HandlerRun:
         steps: the JSON value of each saved step, by name. Pass it to :func:`claimed_job` to resume the job.
         children: the requests of each call of ``children``, by name.
         waiting: whether the job waits for children. The outcome is then ``Outcome.postpone(0)``.
+        sleeps: the duration or the wake time of each sleep, by name. Sleeps return immediately.
     """
 
     outcome: Outcome
@@ -48,6 +49,7 @@ class HandlerRun:
     steps: dict[str, Any] = field(default_factory=dict[str, Any], hash=False)
     children: dict[str, list[EnqueueJobRequest]] = field(default_factory=dict[str, list[EnqueueJobRequest]], hash=False)
     waiting: bool = False
+    sleeps: dict[str, timedelta | datetime] = field(default_factory=dict[str, Any], hash=False)
 
 
 class _MemoryLog(LogUploader):
@@ -64,6 +66,7 @@ def claimed_job(
     *,
     steps: Mapping[str, object] | None = None,
     children: Mapping[str, Sequence[Mapping[str, Any]]] | None = None,
+    signals: Mapping[str, object] | None = None,
     **fields: Any,
 ) -> ClaimedJob:
     """Builds the first claim of a job, held by ``local|test``. To simulate a cancellation, call ``job.stopped.set()``.
@@ -74,7 +77,8 @@ def claimed_job(
         steps: the JSON values that earlier attempts have saved, by step name.
         children: by step name, the :class:`agwp.Job` fields of each finished child, such as ``{"result": {"lines": 2}}``. A child has passed
             unless its fields specify otherwise. For any other name, the job waits.
-        fields: other fields of :class:`agwp.Job`, such as ``attempts=3`` or ``subject``.
+        signals: the value of each signal, by name, as for :meth:`agwp.Client.send_signal`. A wait for any other signal times out immediately.
+        fields: other fields of :class:`agwp.Job`, such as ``attempts=3`` or ``scheduled_for``.
 
     Raises ``ValueError`` if the payload cannot be encoded, or if a field is unknown or invalid.
     """
@@ -92,7 +96,7 @@ def claimed_job(
     # A claim that is never started uses neither a client nor heartbeats.
     claim = Claim(cast(Client, None), job, "test", 60, cast(Heartbeats, None))
     claim.log = _MemoryLog()
-    return ClaimedJob(claim, MemorySteps(claim, steps or {}, children or {}))
+    return ClaimedJob(claim, MemorySteps(claim, steps or {}, children or {}, signals or {}))
 
 
 def run_handler(handler: Handler, job: ClaimedJob, *, strict: bool | None = None) -> HandlerRun:
@@ -105,7 +109,7 @@ def run_handler(handler: Handler, job: ClaimedJob, *, strict: bool | None = None
         raise ValueError("the handler is async: use run_async_handler")
     try:
         run = HandlerRun(as_outcome(handler(job)), _log_of(job))
-    except WaitingForChildren:
+    except JobWaiting:
         run = HandlerRun(Outcome.postpone(0), _log_of(job))
     except Exception as error:  # noqa: BLE001 - A worker catches every error too.
         run = HandlerRun(outcome_of_error(error, claim_of(job)), _log_of(job), error)
@@ -116,7 +120,7 @@ async def run_async_handler(handler: AsyncHandler, job: ClaimedJob, *, strict: b
     """:func:`run_handler` for an :class:`agwp.AsyncRouter` or an ``async`` handler."""
     try:
         run = HandlerRun(as_outcome(await handler(job)), _log_of(job))
-    except WaitingForChildren:
+    except JobWaiting:
         run = HandlerRun(Outcome.postpone(0), _log_of(job))
     except Exception as error:  # noqa: BLE001 - A worker catches every error too.
         run = HandlerRun(outcome_of_error(error, claim_of(job)), _log_of(job), error)
@@ -132,7 +136,7 @@ def _checked(run: HandlerRun, job: ClaimedJob, strict: bool | None) -> HandlerRu
         # A worker ignores whatever the handler does after the release.
         run = HandlerRun(Outcome.postpone(0), run.log, waiting=True)
     store = cast(MemorySteps, steps_of(job).store)
-    run = replace(run, steps=dict(store.values), children=dict(store.requests))
+    run = replace(run, steps=dict(store.values), children=dict(store.requests), sleeps=dict(store.sleeps))
     if problem := violation(claim_of(job).job.payload, run.outcome):
         if claim_of(job).is_type_strict if strict is None else strict:
             raise AssertionError(problem)

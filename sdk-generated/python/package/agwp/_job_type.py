@@ -17,6 +17,8 @@ from agwp._typed_result import result_of
 P = TypeVar("P")
 R = TypeVar("R")
 
+_NOT_IN_SCHEDULES = ("after", "delay_seconds", "max_delay_seconds", "name", "request_id", "run_at", "sequence_version", "start_by")
+
 
 class JobOptions(TypedDict, total=False):
     """The fields of :class:`EnqueueJobRequest` except ``queue``, ``type`` and ``payload``. None leaves a field to the server's default."""
@@ -107,6 +109,10 @@ class JobType(Generic[P]):
         if isinstance(encoded, dict):
             return request_with(self, cast("dict[str, object]", encoded), overrides)
         raise ValueError(f"the payload of {self!r} must encode as a JSON object, got {type(encoded).__name__}")
+
+    def schedule_template(self, payload: P, **overrides: Unpack[JobOptions]) -> EnqueueJobRequest:
+        """Returns the ``job`` of :meth:`Client.update_schedule`: the :meth:`request`, without defaults that a schedule rejects, such as a delay."""
+        return self.request(payload, **cast(JobOptions, {**dict.fromkeys(_NOT_IN_SCHEDULES), **overrides}))
 
     def outbox_json(self, payload: P, **overrides: Unpack[JobOptions]) -> str:
         """Returns the JSON for the ``request`` column of an outbox row, which ``agwp-server relay`` enqueues after your transaction commits.

@@ -20,7 +20,7 @@ from agwp._outcome import Outcome, UnstorableResult, cut, invalid_result, passed
 from agwp._typed_result import check_result
 from agwp._unknown_type import UnknownTypeHandler
 from agwp._worker.claim import ClaimedJob, claim_of
-from agwp._worker.steps import WaitingForChildren
+from agwp._worker.steps import JobWaiting
 from agwp._worker.threaded import is_async
 
 P = TypeVar("P")
@@ -145,7 +145,7 @@ class Router(_Routes):
             return self._checked_outcome(job, self._call_handler(job))
         except JobFailed as failed:
             return failed.outcome
-        except WaitingForChildren:
+        except JobWaiting:
             return Outcome.postpone(0)
 
 
@@ -191,7 +191,7 @@ class AsyncRouter(_Routes):
             return self._checked_outcome(job, await returned if inspect.isawaitable(returned) else returned)
         except JobFailed as failed:
             return failed.outcome
-        except WaitingForChildren:
+        except JobWaiting:
             return Outcome.postpone(0)
 
 

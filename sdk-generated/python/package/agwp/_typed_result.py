@@ -50,7 +50,7 @@ def result_of(job: Job, type_name: str | None, codec: Codec[R]) -> R:
     if job.outcome != "passed":
         raise JobNotPassed(f"job {job.job_id} {_failure_of(job)}", job)
     try:
-        return _decode(job.result, literals_of(job), codec)
+        return decode_result(job.result, literals_of(job), codec)
     except ValidationError as invalid:
         raise InvalidResult(f"the result of job {job.job_id} does not decode: {problems_of(invalid, 'result')}", job) from None
 
@@ -59,7 +59,7 @@ def check_result(value: R, stored: dict[str, Any] | None, codec: Codec[R]) -> No
     """Raises :class:`UnstorableResult` unless ``stored`` decodes to ``value``, or to a model or dataclass that a dict stands for."""
     received, literals = loads("null" if stored is None else json_of(stored))
     try:
-        decoded = _decode(received, literals, codec)
+        decoded = decode_result(received, literals, codec)
         problem = None if _stands_for(value, decoded) else codec.difference(value, decoded)
     except ValidationError as invalid:
         problem = problems_of(invalid, "result")
@@ -73,7 +73,7 @@ def _stands_for(value: object, decoded: object) -> bool:
     return has_fields and isinstance(value, dict) and value.keys() <= (encode_result(decoded) or {}).keys()
 
 
-def _decode(stored: dict[str, Any] | None, literals: Literals, codec: Codec[R]) -> R:
+def decode_result(stored: dict[str, Any] | None, literals: Literals, codec: Codec[R]) -> R:
     if stored is None or stored.keys() != {"value"}:
         return codec.decode(stored, literals)
     with contextlib.suppress(ValidationError):

@@ -17,12 +17,15 @@ import sys
 import threading
 import time
 from dataclasses import asdict, dataclass
+from datetime import datetime, timedelta, timezone
 from typing import Any, Callable, Dict, List, Optional
 
 import agwp
 
 _LOOK_SECONDS = 0.05
-_STEP_COMMANDS = ("step", "children", "step_beside_children")
+_STEP_COMMANDS = ("step", "children", "step_beside_children", "sleep", "wait_for_signal")
+_EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
+_MILLISECOND = timedelta(milliseconds=1)
 
 _out = threading.Lock()
 
@@ -58,7 +61,7 @@ class Quotient:
 
 
 class StepCommand:
-    """Emits the events of a ``step`` or ``children`` command. As a context manager, it handles the exceptions of the call."""
+    """Emits the events of a command that uses a step. As a context manager, it handles the exceptions of the call."""
 
     def __init__(self, order: Dict[str, Any]) -> None:
         self.outcome: Optional[agwp.Outcome] = None
@@ -89,14 +92,30 @@ class StepCommand:
     def collected(self, children: List[agwp.Job]) -> None:
         self._tell("collected", children=[child.model_dump(include={"job_id", "state", "outcome"}, exclude_none=True) for child in children])
 
+    def duration(self) -> timedelta:
+        return timedelta(milliseconds=self._order["milliseconds"])
+
+    def wake_time(self) -> datetime:
+        return _EPOCH + timedelta(milliseconds=self._order["until_ms"])
+
+    def slept(self) -> None:
+        self._tell("slept")
+
+    def signalled(self, value: Quotient) -> None:
+        self._tell("signalled", value=asdict(value))
+
     def __enter__(self) -> StepCommand:
         return self
 
     def __exit__(self, kind: object, error: Optional[BaseException], trace: object) -> bool:
-        if isinstance(error, agwp.WaitingForChildren):
+        if isinstance(error, agwp.JobWaiting):
             self.outcome = agwp.Outcome.passed()
             return bool(self._order.get("swallow"))
-        if error is not None:
+        if isinstance(error, agwp.SignalError) and self._order.get("uncaught"):
+            return False
+        if isinstance(error, agwp.SignalTimeout):
+            self._tell("signal_timeout")
+        elif error is not None:
             self._tell("step_error", message=str(error) or type(error).__name__)
         # A cancellation propagates.
         return isinstance(error, Exception)
@@ -117,7 +136,8 @@ class Handler:
         self._ignores_cancellation = start.get("blocking", False) and not self._stubborn
         self._is_quick = start.get("quick", False) and job.payload.get("hold") is not True
         Handler.latest[job.id] = self
-        tell("claimed", job_id=job.id, attempts=job.attempts, fencing_token=job.fencing_token)
+        scheduled_for_ms = None if job.scheduled_for is None else (job.scheduled_for - _EPOCH) // _MILLISECOND
+        tell("claimed", job_id=job.id, attempts=job.attempts, fencing_token=job.fencing_token, scheduled_for_ms=scheduled_for_ms)
 
     def run(self) -> agwp.Outcome:
         outcome = agwp.Outcome.passed() if self._is_quick else None
@@ -164,6 +184,14 @@ class Handler:
                 threading.Thread(target=self.job.step, args=(order["name"], command.slow_function), daemon=True).start()
                 command.started.wait()
                 command.collected(self.job.children("parts", command.jobs()))
+            elif order["do"] == "sleep":
+                if "until_ms" in order:
+                    self.job.sleep_until(order["name"], command.wake_time())
+                else:
+                    self.job.sleep(order["name"], command.duration())
+                command.slept()
+            elif order["do"] == "wait_for_signal":
+                command.signalled(self.job.wait_for_signal(order["name"], command.duration(), Quotient))
             else:
                 command.collected(self.job.children(order["name"], command.jobs()))
         return command.outcome
@@ -177,6 +205,14 @@ class Handler:
                 await asyncio.to_thread(command.started.wait)
                 command.collected(await self.job.async_children("parts", command.jobs()))
                 await step
+            elif order["do"] == "sleep":
+                if "until_ms" in order:
+                    await self.job.async_sleep_until(order["name"], command.wake_time())
+                else:
+                    await self.job.async_sleep(order["name"], command.duration())
+                command.slept()
+            elif order["do"] == "wait_for_signal":
+                command.signalled(await self.job.async_wait_for_signal(order["name"], command.duration(), Quotient))
             else:
                 command.collected(await self.job.async_children(order["name"], command.jobs()))
         return command.outcome
@@ -337,7 +373,7 @@ def main() -> None:
         elif do == "serve":
             typed_jobs().serve(order, tell, "--asyncio" in sys.argv[1:])
             break
-        elif do in ("enqueue_sum", "enqueue_sample", "enqueue_named", "await_job", "await_result", "sign", "verify"):
+        elif do in ("enqueue_sum", "enqueue_sample", "enqueue_named", "await_job", "await_result", "send_signal", "schedule_sum", "sign", "verify"):
             try:
                 tell("answer", id=order["id"], body=getattr(typed_jobs(), do)(order))
             except agwp.AgwpError as error:

@@ -171,6 +171,19 @@ def enqueue_sum(order: Order) -> dict[str, object]:
         return {"job_id": client.enqueue(job_type, payload, **overrides).job_id}
 
 
+def schedule_sum(order: Order) -> dict[str, object]:
+    job = sum_type(order["queue"]).schedule_template(Sum(order["a"], order["b"]))
+    with agwp.Client(order["server"]) as client:
+        client.update_schedule(order["schedule"], cron=order["cron"], job=job)
+    return {"schedule": order["schedule"]}
+
+
+def send_signal(order: Order) -> dict[str, object]:
+    target = {field: order[field] for field in ("job_id", "queue", "unique_key") if field in order}
+    with agwp.Client(order["server"]) as client:
+        return {"job_id": client.send_signal(order["name"], Quotient(order["quotient"], order["remainder"]), **target).job_id}
+
+
 def product_type(queue: str) -> agwp.JobTypeWithResult[Sum, int]:
     return agwp.JobType(queue, Sum, type_name="product").with_result(int)
 

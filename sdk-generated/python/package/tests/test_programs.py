@@ -36,7 +36,7 @@ class ExamplesTest(unittest.TestCase):
         # ReadmeInstallTest runs the commands before the quickstart.
         _, examples = (HERE / "README.md").read_text().split("## Quickstart")
         snippets = re.findall(r"(?:<!-- snippet: \S+/(\w+)\.py#\S+ -->\n)?```(\w*)\n.*?```", examples, re.S)
-        run = ["quickstart", "worker", "steps", "async_worker", "fastapi_app", "producer", "retry_dead", "retries", "errors"]
+        run = ["quickstart", "worker", "steps", "signals", "async_worker", "fastapi_app", "producer", "retry_dead", "retries", "errors"]
         self.assertEqual([*run, "test_handler", "test_producer"], [file for file, _ in snippets])
 
     def test_the_quickstart_prints_what_the_readme_says(self) -> None:

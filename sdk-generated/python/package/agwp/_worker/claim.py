@@ -7,7 +7,8 @@ import math
 import re
 import threading
 import time
-from typing import Any, Awaitable, Callable, Dict, Iterable, List, NoReturn, Optional, TypeVar, overload
+from datetime import datetime, timedelta
+from typing import Any, Awaitable, Callable, Dict, Iterable, List, NoReturn, Optional, TypeVar, Union, overload
 
 from agwp._client import Client, transport_of
 from agwp._connection import Alarm
@@ -20,7 +21,7 @@ from agwp._worker.heartbeats import Heartbeats
 from agwp._worker.lazy import Lazy
 from agwp._worker.log import LogUploader, LogWriter
 from agwp._worker.server_steps import ServerSteps
-from agwp._worker.steps import Steps, StepStore
+from agwp._worker.steps import Steps, StepStore, async_wait
 
 T = TypeVar("T")
 
@@ -50,7 +51,7 @@ class Claim:
         self.fencing_token: int = job.attempts
         self.why_lost: str = ""
         self.was_cancelled: bool = False
-        # Whether the server has released the claim, so that the job waits for its children.
+        # Whether the server has released the claim, so that the job waits for its children, a time or a signal.
         self.is_released: bool = False
         self.is_last_attempt: bool = (job.attempts if job.attempts_used is None else job.attempts_used) >= job.max_attempts
         self.received_at: float = time.monotonic()
@@ -302,6 +303,11 @@ class ClaimedJob:
         return self._claim.fencing_token
 
     @property
+    def scheduled_for(self) -> Optional[datetime]:
+        """The time for which a schedule enqueued the job, in every attempt. None if no schedule enqueued it."""
+        return self._claim.job.scheduled_for
+
+    @property
     def log(self) -> LogWriter:
         """The log of this attempt, which the worker uploads to the server."""
         return self._log
@@ -313,7 +319,7 @@ class ClaimedJob:
 
     @property
     def stopped(self) -> threading.Event:
-        """Set when the handler is to return at once: the claim is lost, the job's timeout has expired, the job waits for its children, or the
+        """Set when the handler is to return at once: the claim is lost, the job's timeout has expired, the job waits in a step, or the
         worker was closed and its grace is over. What a handler returns after it has seen the event set is not reported.
 
         A thread cannot be interrupted from outside, so look here between steps, or wait with ``job.stopped.wait(seconds)`` instead of
@@ -367,7 +373,7 @@ class ClaimedJob:
     def children(self, name: str, jobs: Iterable[EnqueueJobRequest]) -> List[Job]:
         """Enqueues the jobs once, and returns them in request order when all have finished, with any outcome.
 
-        While a child is unfinished, the call releases the claim without using an attempt, and raises :class:`WaitingForChildren`. The handler
+        While a child is unfinished, the call releases the claim without using an attempt, and raises :class:`JobWaiting`. The handler
         later runs again from its start, so put earlier work in a :meth:`step`. The call first waits for steps that run concurrently.
 
         Every attempt must request the same queues, types, names and payloads, in any order. Otherwise the call raises :class:`InvalidStepError`.
@@ -382,6 +388,62 @@ class ClaimedJob:
     async def async_children(self, name: str, jobs: Iterable[EnqueueJobRequest]) -> List[Job]:
         """:meth:`children` for an ``async`` handler."""
         return await self._steps.async_children(name, jobs)
+
+    def sleep(self, name: str, duration: Union[float, timedelta]) -> None:
+        """Returns when the duration has passed since the first call with this name, in any attempt.
+
+        Until then, the call releases the claim and raises :class:`JobWaiting`, as :meth:`children` does. The name and the errors are as for
+        :meth:`step`.
+
+        Args:
+            name: the name of the step that stores the wake time.
+            duration: seconds or a ``timedelta``, at most 3650 days. It is rounded up to milliseconds, and a negative duration is 0.
+        """
+        self._steps.sleep(name, duration)
+
+    async def async_sleep(self, name: str, duration: Union[float, timedelta]) -> None:
+        """:meth:`sleep` for an ``async`` handler."""
+        await async_wait(name, lambda: self.sleep(name, duration))
+
+    def sleep_until(self, name: str, time: datetime) -> None:
+        """:meth:`sleep` until a time, by the database's clock. Raises ``ValueError`` if the time has no time zone."""
+        self._steps.sleep_until(name, time)
+
+    async def async_sleep_until(self, name: str, time: datetime) -> None:
+        """:meth:`sleep_until` for an ``async`` handler."""
+        await async_wait(name, lambda: self.sleep_until(name, time))
+
+    @overload
+    def wait_for_signal(self, name: str, timeout: Union[float, timedelta]) -> None: ...
+
+    @overload
+    def wait_for_signal(self, name: str, timeout: Union[float, timedelta], value_type: type[T]) -> T: ...
+
+    def wait_for_signal(self, name: str, timeout: Union[float, timedelta], value_type: Optional[type[T]] = None) -> Optional[T]:
+        """Returns the value of the signal with this name, which :meth:`Client.send_signal` sends. A signal that arrived earlier is kept.
+
+        The job waits as in :meth:`sleep`. Every attempt receives the same value, or the same timeout.
+
+        Args:
+            name: the name of the signal and of its step.
+            timeout: a duration as for :meth:`sleep`.
+            value_type: a type that pydantic can decode. Without it, the call ignores the value and returns None.
+
+        Raises:
+            SignalTimeout: the signal did not arrive in time.
+            InvalidSignal: the value does not fit the type.
+        """
+        return self._steps.wait_for_signal(name, timeout, value_type)
+
+    @overload
+    async def async_wait_for_signal(self, name: str, timeout: Union[float, timedelta]) -> None: ...
+
+    @overload
+    async def async_wait_for_signal(self, name: str, timeout: Union[float, timedelta], value_type: type[T]) -> T: ...
+
+    async def async_wait_for_signal(self, name: str, timeout: Union[float, timedelta], value_type: Optional[type[T]] = None) -> Optional[T]:
+        """:meth:`wait_for_signal` for an ``async`` handler."""
+        return await async_wait(name, lambda: self._steps.wait_for_signal(name, timeout, value_type))
 
 
 def steps_of(job: ClaimedJob) -> Steps:

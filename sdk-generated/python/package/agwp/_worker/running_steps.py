@@ -32,7 +32,7 @@ class RunningSteps:
         self._claim = claim
         # The thread of each running step.
         self._steps: dict[object, int] = {}
-        # The steps that cannot end before a call of children does.
+        # The steps that cannot end before a wait does.
         self._blocked: list[object] = []
         self._releases = 0
 

@@ -7,9 +7,18 @@ import threading
 from typing import TYPE_CHECKING, Callable, TypeVar
 
 from agwp._client import strict
-from agwp._errors import AgwpError, IgnoredFieldsError, LostClaim, is_page_of_proxy, may_pass, retry_after
-from agwp._generated.messages import EnqueueJobRequest, FindStepRequest, FindStepResponse, Job, SaveStepRequest, SaveStepResponse, Step
-from agwp._worker.steps import WaitingForChildren, stored_as_value
+from agwp._errors import AgwpError, IgnoredFieldsError, InvalidStepError, LostClaim, is_page_of_proxy, may_pass, retry_after
+from agwp._generated.messages import (
+    EnqueueJobRequest,
+    FindStepRequest,
+    FindStepResponse,
+    Job,
+    SaveStepRequest,
+    SaveStepResponse,
+    Step,
+    WaitInStepRequest,
+)
+from agwp._worker.steps import JobWaiting, stored_as_value
 
 if TYPE_CHECKING:
     from agwp._worker.claim import Claim
@@ -37,9 +46,13 @@ class ServerSteps:
 
     def children(self, name: str, jobs: list[EnqueueJobRequest]) -> list[Job]:
         request = SaveStepRequest(worker=self._claim.label, fencing_token=self._claim.fencing_token, name=name, jobs=jobs, wait=True)
-        # The server rejects output after the release.
-        self._claim.log.flush()
-        self._fenced(lambda: self._save_and_wait(request))
+        try:
+            self._release_unless_done(lambda: self._save(request))
+        except AgwpError as error:
+            # The form of the name is already validated, so the name is that of a sleep or a signal.
+            if any(each.field == "name" for each in error.field_errors):
+                raise InvalidStepError(f"step {name!r} cannot be saved: {error}") from error
+            raise
         page = self._find(name, None)
         if page.step is not None and not page.step.wait:
             raise stored_as_value(name)
@@ -49,6 +62,10 @@ class ServerSteps:
             children += page.children
         return children
 
+    def wait(self, request: WaitInStepRequest) -> Step:
+        client, job_id = strict(self._claim.client), self._claim.job.job_id
+        return self._release_unless_done(lambda: self._retrying(lambda: client.wait_in_step(job_id, request, tries_max=1)))
+
     def _find(self, name: str, page_token: str | None) -> FindStepResponse:
         claim = self._claim
         request = FindStepRequest(worker=claim.label, fencing_token=claim.fencing_token, name=name, page_token=page_token)
@@ -57,12 +74,19 @@ class ServerSteps:
     def _save(self, request: SaveStepRequest) -> SaveStepResponse:
         return self._retrying(lambda: strict(self._claim.client).save_step(self._claim.job.job_id, request, tries_max=1))
 
-    def _save_and_wait(self, request: SaveStepRequest) -> None:
+    def _release_unless_done(self, send: Callable[[], SaveStepResponse]) -> Step:
+        # The server rejects output after the release.
+        self._claim.log.flush()
+        return self._fenced(lambda: self._track_release(send))
+
+    def _track_release(self, send: Callable[[], SaveStepResponse]) -> Step:
         with self._releasing:
             released = False
             self._claim.begin_wait()
             try:
-                released = self._save(request).waiting
+                response = send()
+                released = response.waiting
+                return response.step
             except IgnoredFieldsError as applied:
                 released = applied.result.waiting
                 raise
@@ -74,11 +98,11 @@ class ServerSteps:
         try:
             result = call()
         except LostClaim as rejection:
-            # A concurrent call of children may be the cause, so its response decides.
+            # A concurrent wait may be the cause, so its response decides.
             with self._releasing:
                 self._claim.rejected(rejection)
             if self._claim.is_released:
-                raise WaitingForChildren from None
+                raise JobWaiting from None
             raise
         self._require_held()
         return result
@@ -101,5 +125,5 @@ class ServerSteps:
     def _require_held(self) -> None:
         if not self._claim.is_held:
             if self._claim.is_released:
-                raise WaitingForChildren
+                raise JobWaiting
             raise LostClaim(f"the claim is lost: {self._claim.why_lost or 'its handler has returned'}", code="not_found")

@@ -7,16 +7,18 @@ import inspect
 import threading
 from collections.abc import Awaitable, Generator, Iterable
 from contextvars import copy_context
+from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any, Callable, Protocol, TypeVar, cast
 
 from pydantic import ValidationError
 
 from agwp._codec import Codec, problems_of
 from agwp._errors import AgwpError, InvalidStepError, LostClaim, may_pass
-from agwp._generated.messages import EnqueueJobRequest, Job, Step
+from agwp._generated.messages import EnqueueJobRequest, Job, Step, WaitInStepRequest
 from agwp._message import literals_of
 from agwp._outcome import Outcome, cut
 from agwp._server_limits import json_problem
+from agwp._signals import value_of_signal
 from agwp._transactions import require_no_transaction
 from agwp._worker.children import in_request_order
 from agwp._worker.running_steps import RunningSteps, is_inside_step
@@ -25,18 +27,22 @@ if TYPE_CHECKING:
     from agwp._worker.claim import Claim
 
 _VALUE_BYTES_MAX = 64 * 1024
+_WAIT_MAX = timedelta(days=3650)
 
 T = TypeVar("T")
 
 
-class WaitingForChildren(BaseException):
-    """Unwinds a handler whose claim :meth:`ClaimedJob.children` has released. Let it propagate; the worker reports nothing in any case.
+class JobWaiting(BaseException):
+    """Unwinds a handler whose job waits for children, a time or a signal. Let it propagate; the worker reports nothing in any case.
 
     It is not a failure, so like ``asyncio.CancelledError`` it is not an ``Exception``. A router's middleware receives ``Outcome.postpone(0)``.
     """
 
     def __str__(self) -> str:
-        return "the job waits for its children"
+        return "the job has been released to wait"
+
+
+WaitingForChildren = JobWaiting
 
 
 class StepStore(Protocol):
@@ -47,6 +53,8 @@ class StepStore(Protocol):
     def save(self, name: str, value: dict[str, object]) -> Step: ...
 
     def children(self, name: str, jobs: list[EnqueueJobRequest]) -> list[Job]: ...
+
+    def wait(self, request: WaitInStepRequest) -> Step: ...
 
 
 class Steps:
@@ -93,15 +101,38 @@ class Steps:
             return in_request_order(name, requests, self.store.children(name, requests))
 
     async def async_children(self, name: str, jobs: Iterable[EnqueueJobRequest]) -> list[Job]:
-        require_no_transaction(name)
-        requests, context = list(jobs), copy_context()
-        return await _on_a_thread(lambda: context.run(self.children, name, requests))
+        requests = list(jobs)
+        return await async_wait(name, lambda: self.children(name, requests))
 
-    def finish(self, outcome: Outcome) -> Outcome:
-        """Waits for the steps that the handler has left running. Returns the handler's outcome, unless a step has made the job dead."""
+    def sleep(self, name: str, duration: float | timedelta) -> None:
+        self._wait(name, duration_milliseconds=_milliseconds(duration))
+
+    def sleep_until(self, name: str, time: datetime) -> None:
+        if time.utcoffset() is None:
+            raise ValueError(f"the time of step {name!r} must have a time zone, got {time}")
+        self._wait(name, until=time)
+
+    def wait_for_signal(self, name: str, timeout: float | timedelta, value_type: type[T] | None) -> T | None:
+        codec = None if value_type is None else self._codec(value_type)
+        return value_of_signal(self._wait(name, duration_milliseconds=_milliseconds(timeout), signal=True), codec)
+
+    def end(self) -> InvalidStepError | None:
+        """Waits for the steps that the handler has left running. Returns the error that makes the job dead, if any."""
         self._handler_ended = True
         self.running.await_idle()
-        return outcome if self._fatal is None else Outcome.dead(self._fatal.reason, cut(str(self._fatal)))
+        return self._fatal
+
+    def finish(self, outcome: Outcome) -> Outcome:
+        """Calls :meth:`end`. Returns the handler's outcome, unless a step has made the job dead."""
+        fatal = self.end()
+        return outcome if fatal is None else Outcome.dead(fatal.reason, cut(str(fatal)))
+
+    def _wait(self, name: str, **fields: Any) -> Step:
+        require_no_transaction(name)
+        request = WaitInStepRequest(worker=self._claim.label, fencing_token=self._claim.fencing_token, name=name, **fields)
+        with self._using(name), self.running.release(), self._recording():
+            self._require_usable()
+            return _saved(name, lambda: self.store.wait(request))
 
     def _codec(self, value_type: type[T] | None) -> Codec[T]:
         return Codec(cast("type[T]", Any) if value_type is None else value_type, "value", self._claim.job.queue, strict=True)
@@ -112,12 +143,7 @@ class Steps:
         return self.store.find(name)
 
     def _save(self, name: str, value: dict[str, object]) -> Step:
-        try:
-            return self.store.save(name, value)
-        except AgwpError as error:
-            if error.status not in (400, 413) or may_pass(error):
-                raise
-            raise InvalidStepError(f"step {name!r} cannot be saved: {error}") from error
+        return _saved(name, lambda: self.store.save(name, value))
 
     def _require_no_fatal_error(self) -> None:
         if self._fatal is not None:
@@ -153,6 +179,31 @@ class Steps:
             raise
 
 
+async def async_wait(name: str, call: Callable[[], T]) -> T:
+    """Runs a call that may release the claim, without blocking the event loop."""
+    require_no_transaction(name)
+    context = copy_context()
+    return await _on_a_thread(lambda: context.run(call))
+
+
+def _saved(name: str, save: Callable[[], Step]) -> Step:
+    try:
+        return save()
+    except AgwpError as error:
+        if error.status not in (400, 413) or may_pass(error):
+            raise
+        raise InvalidStepError(f"step {name!r} cannot be saved: {error}") from error
+
+
+def _milliseconds(duration: float | timedelta) -> int:
+    """Rounds up. A negative duration is 0."""
+    seconds = duration.total_seconds() if isinstance(duration, timedelta) else duration
+    if not seconds <= _WAIT_MAX.total_seconds():
+        raise ValueError(f"a wait must be at most {_WAIT_MAX.days} days, got {duration}")
+    # Through timedelta, because 1.1 * 1000 is above 1100.
+    return -(timedelta(seconds=max(0, seconds)) // timedelta(milliseconds=-1))
+
+
 def _encode(name: str, value: T, codec: Codec[T]) -> dict[str, object]:
     try:
         encoded = {"value": codec.encode(value)}
@@ -164,6 +215,8 @@ def _encode(name: str, value: T, codec: Codec[T]) -> dict[str, object]:
 
 
 def _decode(step: Step, codec: Codec[T]) -> T:
+    if step.wake_at is not None:
+        raise InvalidStepError(f"an earlier attempt used the step name {step.name!r} for {'a signal' if step.signal else 'a sleep'}")
     if step.wait:
         raise InvalidStepError(f"an earlier attempt used the step name {step.name!r} for children")
     try:

@@ -22,6 +22,7 @@ from agwp._generated.messages import ClaimJobRequest, ClaimNext, Job, ReleaseJob
 from agwp._masking import log_failure, traceback_of
 from agwp._outcome import Outcome, UnstorableResult, cut, invalid_result, is_retry, masked, request_of, snapshot
 from agwp._server_limits import storable
+from agwp._signals import SignalError
 from agwp._throttle import UNREACHABLE, ThrottledWarning
 from agwp._worker.claim import Claim, ClaimedJob, claim_of, steps_of
 from agwp._worker.heartbeats import Heartbeats
@@ -70,7 +71,7 @@ class WorkerListener:
         """The server has taken the outcome: the handler's, or ``invalid_result`` or ``outcome_refused`` if the server rejected that."""
 
     def released(self, job: Job) -> None:
-        """The claim went back unused, since the worker drains, the handler postponed the job, or the job waits for its children."""
+        """The claim went back unused, since the worker drains, the handler postponed the job, or the job waits in a step."""
 
     def lost(self, job: Job, why: str) -> None:
         """The claim was lost or the job timed out, so the handler was stopped and nothing is reported; ``why`` in words."""
@@ -612,6 +613,8 @@ def outcome_of_error(raised: BaseException, claim: Claim) -> Outcome:
     message = claim.mask(_words_of(raised))
     if isinstance(raised, UnstorableResult):
         return invalid_result(message)
+    if isinstance(raised, SignalError):
+        return Outcome.dead(raised.reason, cut(message))
     return Outcome.retry("handler_failed", cut(f"{type(raised).__name__}: {message}"))
 
 

@@ -13,8 +13,10 @@ from pydantic import AwareDatetime, BaseModel, ValidationError
 from typing_extensions import ParamSpec
 
 from agwp._generated.messages import EnqueueJobRequest, Job
+from agwp._outcome import Outcome
 from agwp._server_limits import require_enqueueable
 from agwp.django import TaskAborted
+from agwp.django._keys import keys_of
 from agwp.django._task_types import type_of
 
 P = ParamSpec("P")
@@ -55,17 +57,20 @@ def update(result: TaskResult[..., Any], **fields: object) -> None:
 
 
 def request_for(result: TaskResult[..., Any], defaults: dict[str, Any]) -> EnqueueJobRequest:
-    """Raises ``ValueError`` for a request that the server would reject, because the job may be sent only after the caller's commit."""
+    """Raises ``ValueError`` for a request that the server would reject, because the job may be sent only after the caller's commit.
+
+    If the result has no ID, the job ID will identify it.
+    """
     task = result.task
     payload: dict[str, Any] = {"args": result.args, "kwargs": result.kwargs}
     run_at = task.run_after
     if run_at is not None:
         run_at = run_at if timezone.is_aware(run_at) else timezone.make_aware(run_at, timezone.get_default_timezone())
         payload["run_after"] = run_at.isoformat()
-    fields = {**defaults, "labels": [*(defaults.get("labels") or []), ID_LABEL + result.id]}
-    request = EnqueueJobRequest(
-        queue=task.queue_name, type=type_of(task), payload=payload, priority=int(task.priority), run_at=run_at, request_id=result.id, **fields
-    )
+    fields: dict[str, Any] = {**defaults, **keys_of(task)}
+    if result.id:
+        fields.update(request_id=result.id, labels=[*(defaults.get("labels") or []), ID_LABEL + result.id])
+    request = EnqueueJobRequest(queue=task.queue_name, type=type_of(task), payload=payload, priority=int(task.priority), run_at=run_at, **fields)
     require_enqueueable(request)
     return request
 
@@ -112,6 +117,10 @@ def result_of_job(task: Task[..., Any], alias: str, job: Job) -> TaskResult[...,
         if job.state != "dead":
             result.errors.append(aborted(job.outcome or job.state, job.summary))
     return result
+
+
+def outcome_of(return_value: object) -> Outcome:
+    return Outcome.passed(result=None if return_value is None else {"value": return_value})
 
 
 def class_path(kind: type[BaseException]) -> str:

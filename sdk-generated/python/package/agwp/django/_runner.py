@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from django.db import connections
-from django.tasks import TaskContext, TaskResult, TaskResultStatus
+from django.tasks import TaskResult, TaskResultStatus
 from django.tasks.base import TaskError
 from django.tasks.signals import task_finished, task_started
 from django.utils import timezone
@@ -13,13 +13,16 @@ from django.utils.json import normalize_json
 from pydantic import ValidationError
 
 from agwp._codec import problems_of
+from agwp._errors import LostClaim
 from agwp._masking import log_failure, traceback_of
 from agwp._outcome import TEXT_CHARS_MAX, Outcome, cut
 from agwp._server_limits import violation
+from agwp._signals import SignalError
 from agwp._unknown_type import UnknownTypeHandler
-from agwp._worker.claim import ClaimedJob, claim_of
+from agwp._worker.claim import ClaimedJob, claim_of, steps_of
 from agwp.django._attempts import Attempts
-from agwp.django._jobs import Payload, aborted, class_path, result_of_job, update
+from agwp.django._context import call_task
+from agwp.django._jobs import Payload, aborted, class_path, outcome_of, result_of_job, update
 from agwp.django._task_types import find_task
 from agwp.django.backend import AgwpBackend, max_attempts_of
 
@@ -55,9 +58,10 @@ class TaskRunner:
     def _run(self, job: ClaimedJob, result: TaskResult[..., Any], attempts: Attempts) -> Outcome:
         task_started.send_robust(self._sender, task_result=result)
         try:
-            context = [TaskContext(task_result=result)] if result.task.takes_context else []
-            returned = result.task.call(*context, *result.args, **result.kwargs)
+            returned = call_task(result, job)
         except BaseException as raised:  # noqa: BLE001 - As in Django's own backend, SystemExit also fails only the task.
+            if outcome := self._ended_by_step(job, result, attempts, raised):
+                return outcome
             text = traceback_of(raised)
             error = TaskError(exception_class_path=class_path(type(raised)), traceback=claim_of(job).mask(text))
             job.log.write(error.traceback)
@@ -68,16 +72,28 @@ class TaskRunner:
                 return attempts.dead(error.exception_class_path, text)
             log_failure(f"job {job.id}: the task {result.task.module_path} failed in attempt {result.attempts}", raised, claim_of(job).mask)
         else:
-            return self._complete(result, returned, attempts)
+            return self._ended_by_step(job, result, attempts, None) or self._complete(result, returned, attempts)
         if may_retry:
             return Outcome.retry(error.exception_class_path, cut(error.traceback[-TEXT_CHARS_MAX:]))
         self._fail(result, error)
         return attempts.dead(error.exception_class_path, error.traceback)
 
+    def _ended_by_step(self, job: ClaimedJob, result: TaskResult[..., Any], attempts: Attempts, raised: BaseException | None) -> Outcome | None:
+        """Returns the outcome if a step has decided it, even if the task caught the step's exception."""
+        fatal = steps_of(job).end() or (raised if isinstance(raised, SignalError) else None)
+        if claim_of(job).is_released or (isinstance(raised, LostClaim) and job.is_lost):
+            # The worker reports nothing, and another claim may continue the task.
+            return Outcome.postpone(0)
+        if fatal is None:
+            return None
+        message = claim_of(job).mask(str(fatal))
+        self._fail(result, aborted(fatal.reason, message))
+        return attempts.dead(fatal.reason, message)
+
     def _complete(self, result: TaskResult[..., Any], returned: object, attempts: Attempts) -> Outcome:
         try:
             value = normalize_json(returned)
-            outcome = Outcome.passed(result=None if value is None else {"value": value})
+            outcome = outcome_of(value)
             problem = violation({}, outcome)
         except (TypeError, ValueError, RecursionError) as invalid:
             problem = f"the return value cannot be stored: {invalid}"

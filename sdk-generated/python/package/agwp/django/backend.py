@@ -20,10 +20,10 @@ from typing_extensions import ParamSpec
 
 from agwp._client import Client
 from agwp._errors import AgwpError
-from agwp._generated.messages import EnqueueJobRequest, Job
+from agwp._generated.messages import EnqueueJobRequest, Job, Signal
 from agwp._message import json_of, to_send
 from agwp._transactions import connections_in_transaction, is_test_transaction
-from agwp.django._jobs import ID_LABEL, aborted, ready_result, request_for, result_of_job, result_of_request, update
+from agwp.django._jobs import ID_LABEL, aborted, ready_result, request_for, result_id_of, result_of_job, result_of_request, update
 from agwp.django._options import Options
 from agwp.django._task_types import find_task, import_tasks, type_of
 
@@ -86,13 +86,25 @@ class AgwpBackend(BaseTaskBackend):
             if row.error is not None:
                 update(result, status=TaskResultStatus.FAILED, errors=[aborted("rejected", row.error)])
             return result
-        job = self._job_with_label(ID_LABEL + result_id) if is_result_id else self._job_with_id(result_id)
-        if job is None:
-            raise TaskResultDoesNotExist(result_id)
+        job = self._job(result_id)
         return result_of_job(self._task(result_id, job.type), self.alias, job)
 
+    def send_signal(self, result_id: str, name: str, value: object = None, *, value_type: Any = None) -> Signal:
+        """Calls :meth:`agwp.Client.send_signal` for a task's job immediately, even inside a transaction.
+
+        Raises ``TaskResultDoesNotExist`` if there is no job, as when the relay has not yet sent the task.
+        """
+        return self.client.send_signal(name, value, job_id=self._job(result_id).job_id, value_type=value_type)
+
+    def _job(self, result_id: str) -> Job:
+        job = self._job_with_label(ID_LABEL + result_id) if _RESULT_ID.fullmatch(result_id) else self._job_with_id(result_id)
+        if job is None:
+            raise TaskResultDoesNotExist(result_id)
+        return job
+
     def _send(self, request: EnqueueJobRequest, result: TaskResult[..., Any]) -> None:
-        self.client.enqueue_job(request)
+        # For a duplicate unique key, the server returns the existing job.
+        update(result, id=result_id_of(self.client.enqueue_job(request)))
         task_enqueued.send(type(self), task_result=result)
 
     def _outbox(self) -> QuerySet[OutboxRow]:
@@ -128,8 +140,12 @@ class AgwpBackend(BaseTaskBackend):
         return task
 
 
+def job_defaults_of(backend: AgwpBackend) -> dict[str, Any]:
+    return backend._options.job_defaults
+
+
 def max_attempts_of(backend: AgwpBackend) -> int | None:
-    limit: int | None = backend._options.job_defaults["max_attempts"]
+    limit: int | None = job_defaults_of(backend)["max_attempts"]
     return limit
 
 
