@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { AgwpClient, AgwpError, LostClaim, NoAnswer, Outcome, parseJson, WaitingForChildren, Worker, writeJson } from '@agwp/sdk';
+import { AgwpClient, AgwpError, LostClaim, NoAnswer, Outcome, parseJson, SignalTimeout, WaitingForChildren, Worker, writeJson } from '@agwp/sdk';
 import type { ClaimedJob } from '@agwp/sdk';
 import type { Command } from './typed-jobs.js';
 
@@ -18,7 +18,8 @@ function tell(event: Line): void {
 }
 
 function handle(job: ClaimedJob, start: Line): Promise<Outcome> {
-  const claimed = { event: 'claimed', job_id: job.id, attempts: job.attempts, fencing_token: job.fencingToken };
+  const scheduled = job.scheduledFor && { scheduled_for_ms: job.scheduledFor.getTime() };
+  const claimed = { event: 'claimed', job_id: job.id, attempts: job.attempts, fencing_token: job.fencingToken, ...scheduled };
   if (start['quick'] === true && job.payload['hold'] !== true) {
     tell(claimed);
     return Promise.resolve(Outcome.passed());
@@ -31,7 +32,7 @@ function handle(job: ClaimedJob, start: Line): Promise<Outcome> {
         burn(job, line['until']);
         return;
       }
-      if (['step', 'children', 'step_beside_children'].includes(line['do'])) {
+      if (['step', 'children', 'step_beside_children', 'sleep', 'wait_for_signal'].includes(line['do'])) {
         const waits = (waiting: unknown) => (line['swallow'] === true ? resolve(Outcome.passed()) : reject(waiting));
         stepping = stepping.then(() => step(job, line)).catch(waits);
         return;
@@ -60,7 +61,7 @@ function handle(job: ClaimedJob, start: Line): Promise<Outcome> {
   }).finally(() => running.get(job.id)?.job === job && running.delete(job.id));
 }
 
-/** Executes a `step`, `children` or `step_beside_children` command. Rejects only if the job waits. */
+/** Executes a command that uses a step. Rejects only if the job waits, or the command has `uncaught`. */
 async function step(job: ClaimedJob, line: Line): Promise<void> {
   const about = { job_id: job.id, name: line['name'] };
   try {
@@ -74,6 +75,17 @@ async function step(job: ClaimedJob, line: Line): Promise<void> {
       tell({ event: 'collected', ...about, children: children.map(({ jobId, state, outcome }) => ({ job_id: jobId, state, outcome })) });
       return;
     }
+    if (line['do'] === 'sleep') {
+      const { name, until_ms: untilMs, milliseconds } = line;
+      await (untilMs === undefined ? job.sleep(name, { seconds: milliseconds / 1000 }) : job.sleepUntil(name, new Date(untilMs)));
+      tell({ event: 'slept', ...about });
+      return;
+    }
+    if (line['do'] === 'wait_for_signal') {
+      const { Division } = await import('./typed-jobs.js');
+      tell({ event: 'signalled', ...about, value: await job.waitForSignal(line['name'], { timeoutSeconds: line['milliseconds'] / 1000 }, Division) });
+      return;
+    }
     let ran = false;
     const run = () => {
       ran = true;
@@ -82,8 +94,12 @@ async function step(job: ClaimedJob, line: Line): Promise<void> {
     const value = await (line['typed'] ? job.step(line['name'], run, (await import('./typed-jobs.js')).Division) : job.step(line['name'], run));
     tell({ event: 'stepped', ...about, ran, value: value ?? null });
   } catch (error) {
-    if (error instanceof WaitingForChildren) {
+    if (error instanceof WaitingForChildren || line['uncaught'] === true) {
       throw error;
+    }
+    if (error instanceof SignalTimeout) {
+      tell({ event: 'signal_timeout', ...about });
+      return;
     }
     tell({ event: 'step_error', ...about, message: error instanceof Error ? error.message : String(error) });
   }
@@ -238,6 +254,8 @@ lines.on('line', (text) => {
     case 'step':
     case 'children':
     case 'step_beside_children':
+    case 'sleep':
+    case 'wait_for_signal':
       running.get(line['job_id'])?.obey(line);
       break;
     case 'progress':
@@ -258,6 +276,8 @@ lines.on('line', (text) => {
     case 'enqueue_sum':
     case 'enqueue_sample':
     case 'enqueue_named':
+    case 'send_signal':
+    case 'schedule_sum':
     case 'await_job':
     case 'await_result':
     case 'sign':

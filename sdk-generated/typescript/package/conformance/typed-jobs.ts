@@ -16,6 +16,8 @@ export type Command = { id: unknown; server: string } & (
   | { do: 'await_job'; job_id: string; timeout_seconds: number }
   | { do: 'enqueue_named'; queue: string; type: string; a: number; b: number }
   | { do: 'await_result'; queue: string; type: string; job_id: string; timeout_seconds: number }
+  | ({ do: 'send_signal'; name: string; quotient: number; remainder: number } & ({ job_id: string } | { queue: string; unique_key: string }))
+  | { do: 'schedule_sum'; queue: string; schedule: string; cron: string; a: number; b: number }
   | { do: 'sign'; statement: string; key: string }
   | { do: 'verify'; envelope: string; key: string }
   | { do: 'serve'; sum_queue: string; script_queue: string; sample_queue: string; wire_queue?: string; grace_seconds: number }
@@ -64,6 +66,15 @@ async function perform(command: Command, emit: Emit): Promise<object> {
       return new AgwpClient(command.server)
         .awaitResult<unknown>(named(command), command.job_id, { timeoutSeconds: command.timeout_seconds })
         .then((result) => ({ result }), describeResultError);
+    case 'send_signal': {
+      const { name, quotient, remainder } = command;
+      const target = 'job_id' in command ? { jobId: command.job_id } : { queue: command.queue, uniqueKey: command.unique_key };
+      return { job_id: (await new AgwpClient(command.server).sendSignal(target, name, { quotient, remainder }, Division)).jobId };
+    }
+    case 'schedule_sum': {
+      const { queue, schedule, cron, a, b } = command;
+      return { schedule: (await new AgwpClient(command.server).updateSchedule(schedule, { cron, job: sumOn(queue).scheduled({ a, b }) })).schedule };
+    }
     case 'sign':
       return { envelope: new TextDecoder().decode(new SigningKey(command.key).sign(command.statement)) };
     case 'verify':

@@ -6,6 +6,17 @@ import { EnqueueJobRequestToJSON } from './models/EnqueueJobRequest.js';
 import { roundTripCheck } from './round-trip.js';
 import { requestViolation } from './server-limits.js';
 import { SHAPES } from './shapes.js';
+const UNSCHEDULABLE_FIELDS = [
+    'runAt',
+    'delaySeconds',
+    'maxDelaySeconds',
+    'startBy',
+    'requestId',
+    'sequenceVersion',
+    'name',
+    'after',
+    'onDependencyFailure',
+];
 /**
  * Defines a job type for producers and workers. Specify the payload type with a `schema`, or as in `defineJob<{ name: string }>(...)`.
  *
@@ -44,5 +55,13 @@ export function defineJob(definition) {
         }
         return writeJson(EnqueueJobRequestToJSON(job));
     };
-    return { queue, type, schema, result, strict, request, outboxJson };
+    const scheduled = (payload, overrides = {}) => {
+        const allowed = fields.filter((field) => !UNSCHEDULABLE_FIELDS.some((other) => other === field));
+        const job = request(payload, checked({ name: `a scheduled job of ${queue}`, fields: allowed }, overrides));
+        for (const field of UNSCHEDULABLE_FIELDS) {
+            delete job[field];
+        }
+        return job;
+    };
+    return { queue, type, schema, result, strict, request, outboxJson, scheduled };
 }

@@ -2,17 +2,21 @@
 
 import { parseJson, writeJson } from './json.js';
 import { checkedMessage } from './requests.js';
+import { encodeResult } from './typed-result.js';
 import { lostClaim, WaitingForChildren } from './worker/steps.js';
 /** @internal Stores steps in memory, for tests of handlers. */
 export class MemorySteps {
     values;
     requests = new Map();
+    sleeps = new Map();
+    #signals;
     #results;
     #jobId;
     #stop;
-    constructor(jobId, stop, { steps = {}, children = {} }) {
+    constructor(jobId, stop, { steps = {}, children = {}, signals = {} }) {
         this.values = new Map(Object.entries(steps).map(([name, value]) => [name, asJson(value)]));
         this.#results = new Map(Object.entries(children));
+        this.#signals = new Map(Object.entries(signals).map(([name, value]) => [name, encodeResult(value)]));
         this.#jobId = jobId;
         this.#stop = stop;
     }
@@ -47,6 +51,17 @@ export class MemorySteps {
             throw new RangeError(`step ${name} has ${jobs.length} children, but the test supplies ${results.length} results`);
         }
         return requests.map((request, index) => this.#child(request, results[index]));
+    }
+    async wait(name, wake, signal) {
+        this.#requireHeld();
+        if (this.values.has(name) || this.#results.has(name)) {
+            return undefined;
+        }
+        if (signal) {
+            return { wait: false, signal: this.#signals.has(name) ? 'received' : 'timed_out', value: this.#signals.get(name) };
+        }
+        this.sleeps.set(name, 'until' in wake ? wake.until : wake.durationMilliseconds / 1000);
+        return { wait: false };
     }
     onLost(listener) {
         this.#stop.signal.addEventListener('abort', listener);

@@ -44,7 +44,7 @@ export class TestJob extends ClaimedJob {
     /**
      * @param fields a job type's `request(payload)`, or any fields of a `Job`. `attempts` is also the fencing token, and defaults to 1. The
      *   payload is converted to JSON and back, as a server would
-     * @param history the saved steps and finished children that the handler finds
+     * @param history the saved steps, finished children and signals that the handler finds
      * @throws TypeError if a field is unknown, or JSON cannot represent the payload
      */
     constructor(fields = {}, history = {}) {
@@ -54,7 +54,7 @@ export class TestJob extends ClaimedJob {
         const maxAttempts = defaultAttempts(given.sequenceKey, given.sequenceMode);
         const defaults = { jobId: 'test-job', queue: 'test', state: 'claimed', priority: 0, attempts: 1, maxAttempts, claimedBy: 'local|test' };
         const claim = new TestClaim({ ...defaults, ...times, ...given, payload: parseJson(writeJson(given.payload ?? {})) });
-        const store = new MemorySteps(claim.job.jobId, claim.stop, checked({ name: 'TestHistory', fields: ['steps', 'children'] }, history));
+        const store = new MemorySteps(claim.job.jobId, claim.stop, checked({ name: 'TestHistory', fields: ['steps', 'children', 'signals'] }, history));
         super(claim, () => store);
         this.#claim = claim;
         this.#store = store;
@@ -66,6 +66,10 @@ export class TestJob extends ClaimedJob {
     /** The requests of each call of `children`, by name. */
     get enqueuedChildren() {
         return Object.fromEntries(this.#store.requests);
+    }
+    /** The sleeps that were skipped, by name: the seconds of `sleep`, or the time of `sleepUntil`. */
+    get sleeps() {
+        return Object.fromEntries(this.#store.sleeps);
     }
     /** Whether the job waits for children. The outcome of `run` is then `Outcome.postpone(0)`. */
     get isWaiting() {

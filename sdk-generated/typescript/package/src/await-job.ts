@@ -18,16 +18,39 @@ export interface AwaitOptions extends CallOptions {
 
 /** @internal */
 export async function awaitJob(client: Operations, jobId: string, options: AwaitOptions): Promise<Job> {
+  return jobReader(client, options)(jobId, true);
+}
+
+/** @internal Waits like `awaitJob`, and follows a job of this type to the jobs that replace it in a debounce. */
+export async function awaitLatest(client: Operations, type: string | undefined, jobId: string, options: AwaitOptions): Promise<Job> {
+  const read = jobReader(client, options);
+  let job = await read(jobId, true);
+  while (job.type === type && job.state === 'cancelled' && job.supersededBy !== undefined) {
+    const successor = await read(job.supersededBy, false);
+    if (successor.sequenceMode !== 'replace') {
+      break;
+    }
+    job = successor.type === type && successor.finishedAt === undefined ? await read(successor.jobId, true) : successor;
+  }
+  return job;
+}
+
+/** Returns a function that reads a job, and can wait for it to finish. All its calls share one timeout. */
+function jobReader(client: Operations, options: AwaitOptions): (jobId: string, waits: boolean) => Promise<Job> {
   const fields = ['timeoutSeconds', 'requestTimeoutSeconds', 'triesMax', 'signal'] as const;
   const { timeoutSeconds, ...call } = checked({ name: 'the options of awaitJob', fields }, options);
   if (typeof timeoutSeconds !== 'number' || !(timeoutSeconds >= 0)) {
     throw new RangeError(`timeoutSeconds must be 0 or more, got ${timeoutSeconds}`);
   }
   const deadlineMs = performance.now() + timeoutSeconds * 1000;
+  return (jobId, waits) => poll(client, jobId, waits ? WAIT_SECONDS_MAX : 0, deadlineMs, call);
+}
+
+async function poll(client: Operations, jobId: string, waitSecondsMax: number, deadlineMs: number, call: CallOptions): Promise<Job> {
   const warnUnreachable = unreachableWarning();
   while (true) {
     const sentMs = performance.now();
-    const waitSeconds = Math.max(0, Math.min(WAIT_SECONDS_MAX, Math.round((deadlineMs - sentMs) / 1000)));
+    const waitSeconds = Math.max(0, Math.min(waitSecondsMax, Math.round((deadlineMs - sentMs) / 1000)));
     let job: Job;
     try {
       job = await client.getJob(jobId, { ...call, waitSeconds });

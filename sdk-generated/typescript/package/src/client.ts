@@ -1,14 +1,17 @@
 import { fetchTrusting } from '#trust';
-import { awaitJob } from './await-job.js';
+import { awaitJob, awaitLatest } from './await-job.js';
 import type { AwaitOptions } from './await-job.js';
 import { resultOf } from './await-result.js';
 import type { CallOptions } from './call.js';
 import { Caller } from './caller.js';
 import { checked } from './check.js';
 import type { Message } from './check.js';
-import type { JobFields, JobType } from './job-type.js';
+import type { JobFields, JobType, PayloadSchema } from './job-type.js';
 import type { Job } from './models/Job.js';
+import type { Signal } from './models/Signal.js';
 import { Operations } from './operations.js';
+import { encodeSignal } from './signals.js';
+import type { SignalTarget } from './signals.js';
 import { Bearer, isSafeAt } from './token.js';
 import type { Token } from './token.js';
 import { Transport } from './transport.js';
@@ -114,6 +117,24 @@ export class AgwpClient extends Operations {
   }
 
   /**
+   * Sends a value to a job's `waitForSignal`, with the errors and retries of `signalJob`. Omit the value for a plain approval.
+   *
+   * @param schema the schema that the handler uses. Without one, the value must be plain JSON
+   * @throws TypeError if the schema rejects the value, or the value would not arrive as sent
+   */
+  async sendSignal<Input = unknown>(
+    target: SignalTarget,
+    name: string,
+    // The index keeps the value from widening Input, like NoInfer of TypeScript 5.4.
+    value?: [Input][Input extends unknown ? 0 : never],
+    schema?: PayloadSchema<Input, unknown>,
+    options?: CallOptions,
+  ): Promise<Signal> {
+    const job = checked<Record<string, string>>({ name: 'the target of a signal', fields: ['jobId', 'queue', 'uniqueKey', 'requestId'] }, target);
+    return this.signalJob({ ...job, name, value: await encodeSignal(name, value, schema) }, options);
+  }
+
+  /**
    * Returns the job when it has finished, or when the timeout has passed. In the second case the job has no `finishedAt`.
    *
    * @throws RangeError if `timeoutSeconds` is missing or negative
@@ -124,7 +145,8 @@ export class AgwpClient extends Operations {
   }
 
   /**
-   * Waits as `awaitJob` does, with the same errors, and returns the decoded result of a job that has passed.
+   * Waits as `awaitJob` does, with the same errors, and returns the decoded result of a job that has passed. If a debounce has replaced
+   * the job, the call follows its successors within the same timeout.
    *
    * @throws JobNotFinished if the timeout has passed
    * @throws JobNotPassed if the job failed, is dead or was cancelled
@@ -135,7 +157,7 @@ export class AgwpClient extends Operations {
     if (type?.result === undefined) {
       throw new TypeError('awaitResult requires a job type from defineJob that declares a result; use awaitJob for any other job');
     }
-    return resultOf(type, await this.awaitJob(jobId, options));
+    return resultOf(type, await awaitLatest(this, type.type, jobId, options));
   }
 }
 

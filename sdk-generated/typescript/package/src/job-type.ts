@@ -24,6 +24,21 @@ export type Validated<Output> =
 /** The fields of an enqueue request other than its queue, type and payload. */
 export type JobFields = Omit<EnqueueJobRequest, 'queue' | 'type' | 'payload'>;
 
+/** The fields of an enqueue request that a schedule's `job` can set, other than its queue, type and payload. */
+export type ScheduledJobFields = Omit<JobFields, (typeof UNSCHEDULABLE_FIELDS)[number]>;
+
+const UNSCHEDULABLE_FIELDS = [
+  'runAt',
+  'delaySeconds',
+  'maxDelaySeconds',
+  'startBy',
+  'requestId',
+  'sequenceVersion',
+  'name',
+  'after',
+  'onDependencyFailure',
+] as const;
+
 /** The argument of {@link defineJob}. */
 export interface JobDefinition<Input, Output = Input, Returned = unknown, Result = Returned> {
   /** The queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. */
@@ -85,6 +100,11 @@ export interface DefinedJobType<Input, Output = Input, Returned = unknown, Resul
    * @throws TypeError also if the server would reject the job, for example for U+0000 or a payload over 256 KiB
    */
   readonly outboxJson: (payload: Input, overrides?: JobFields) => string;
+  /**
+   * Returns the `job` for `updateSchedule`. It omits the defaults that a schedule rejects, such as `delaySeconds`, and an override of such a field
+   * is a TypeError. The arguments and other errors are those of `request`.
+   */
+  readonly scheduled: (payload: Input, overrides?: ScheduledJobFields) => EnqueueJobRequest;
 }
 
 /**
@@ -134,5 +154,13 @@ export function defineJob<Input extends object = Record<string, unknown>, Output
     }
     return writeJson(EnqueueJobRequestToJSON(job));
   };
-  return { queue, type, schema, result, strict, request, outboxJson };
+  const scheduled = (payload: Input, overrides: ScheduledJobFields = {}): EnqueueJobRequest => {
+    const allowed = fields.filter((field) => !UNSCHEDULABLE_FIELDS.some((other) => other === field));
+    const job = request(payload, checked<JobFields>({ name: `a scheduled job of ${queue}`, fields: allowed }, overrides));
+    for (const field of UNSCHEDULABLE_FIELDS) {
+      delete job[field];
+    }
+    return job;
+  };
+  return { queue, type, schema, result, strict, request, outboxJson, scheduled };
 }

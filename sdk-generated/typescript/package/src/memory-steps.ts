@@ -2,8 +2,10 @@ import { parseJson, writeJson } from './json.js';
 import type { EnqueueJobRequest } from './models/EnqueueJobRequest.js';
 import type { Job } from './models/Job.js';
 import { checkedMessage } from './requests.js';
+import { encodeResult } from './typed-result.js';
 import { lostClaim, WaitingForChildren } from './worker/steps.js';
 import type { StepStore, StoredStep } from './worker/steps.js';
+import type { WakeTime } from './worker/wake-time.js';
 
 /** What happened before the attempt that a `TestJob` simulates. */
 export interface TestHistory {
@@ -14,19 +16,24 @@ export interface TestHistory {
    * For any other name, the job waits.
    */
   children?: Record<string, readonly Partial<Job>[]>;
+  /** The value of each signal by name, or undefined for a signal without a value. A wait for any other signal times out immediately. */
+  signals?: Record<string, unknown>;
 }
 
 /** @internal Stores steps in memory, for tests of handlers. */
 export class MemorySteps implements StepStore {
   readonly values: Map<string, unknown>;
   readonly requests = new Map<string, EnqueueJobRequest[]>();
+  readonly sleeps = new Map<string, number | Date>();
+  readonly #signals: Map<string, Record<string, unknown> | undefined>;
   readonly #results: Map<string, readonly Partial<Job>[]>;
   readonly #jobId: string;
   readonly #stop: AbortController;
 
-  constructor(jobId: string, stop: AbortController, { steps = {}, children = {} }: TestHistory) {
+  constructor(jobId: string, stop: AbortController, { steps = {}, children = {}, signals = {} }: TestHistory) {
     this.values = new Map(Object.entries(steps).map(([name, value]) => [name, asJson(value)]));
     this.#results = new Map(Object.entries(children));
+    this.#signals = new Map(Object.entries(signals).map(([name, value]) => [name, encodeResult(value)]));
     this.#jobId = jobId;
     this.#stop = stop;
   }
@@ -65,6 +72,18 @@ export class MemorySteps implements StepStore {
       throw new RangeError(`step ${name} has ${jobs.length} children, but the test supplies ${results.length} results`);
     }
     return requests.map((request, index) => this.#child(request, results[index]));
+  }
+
+  async wait(name: string, wake: WakeTime, signal: boolean): Promise<StoredStep | undefined> {
+    this.#requireHeld();
+    if (this.values.has(name) || this.#results.has(name)) {
+      return undefined;
+    }
+    if (signal) {
+      return { wait: false, signal: this.#signals.has(name) ? 'received' : 'timed_out', value: this.#signals.get(name) };
+    }
+    this.sleeps.set(name, 'until' in wake ? wake.until : wake.durationMilliseconds / 1000);
+    return { wait: false };
   }
 
   onLost(listener: () => void): void {

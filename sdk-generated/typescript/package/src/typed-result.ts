@@ -45,20 +45,24 @@ export async function decodeResult<T>(schema: PayloadSchema<unknown, T>, stored:
 }
 
 /** @internal Returns why `awaitResult` would not return what a handler returned, or undefined if it would. */
-export async function resultProblem(schema: PayloadSchema<unknown>, result: Record<string, unknown> | undefined): Promise<string | undefined> {
+export async function resultProblem(
+  schema: PayloadSchema<unknown>,
+  result: Record<string, unknown> | undefined,
+  field = 'result',
+): Promise<string | undefined> {
   const decoded = await decodeResult(schema, result && (parseJson(writeJson(result)) as Record<string, unknown>));
   if (decoded.issues) {
-    return describeIssues('result', decoded.issues);
+    return describeIssues(field, decoded.issues);
   }
   // The argument of withResult is already in the stored form.
   if (result === undefined || !ENCODED_FROM.has(result)) {
     return undefined;
   }
   const sent = ENCODED_FROM.get(result);
-  const changed = difference(sent, decoded.value, 'result');
+  const changed = difference(sent, decoded.value, field);
   // The schema may transform both forms to the same output.
   const intended = changed === undefined ? undefined : await schema['~standard'].validate(sent);
-  return intended !== undefined && !intended.issues && difference(intended.value, decoded.value, 'result') === undefined ? undefined : changed;
+  return intended !== undefined && !intended.issues && difference(intended.value, decoded.value, field) === undefined ? undefined : changed;
 }
 
 function isWrappedWhenStored(json: unknown): boolean {

@@ -27,8 +27,8 @@ test('every_snippet_is_cut_from_a_file_that_a_test_runs', () => {
   // ReadmeInstallTest runs the commands before the quickstart.
   const snippets = [...README.split('## Quickstart')[1].matchAll(/(?:<!-- snippet: \S+\/(\S+)#\S+ -->\n)?```(\w*)\n.*?```/gs)];
   const here = ['quickstart.mjs', 'worker.mjs', 'producer.mjs', 'retry-dead.mjs', 'errors.mjs', 'retries.mjs', 'greet.test.mjs'];
-  here.push('jobs.mjs', 'producer.test.mjs');
-  const tests = ['calls', 'router', 'attestation', 'file-lease', 'fencing-guard'].map((name) => `${name}.test.ts`);
+  here.push('jobs.mjs', 'producer.test.mjs', 'signals.mjs');
+  const tests = ['calls', 'router', 'attestation', 'file-lease', 'fencing-guard', 'signals'].map((name) => `${name}.test.ts`);
   assert.deepEqual(snippets.map(([, file]) => file).sort(), [...here, 'typed.ts', 'unit.test.mjs', 'page.mjs', 'steps.mjs', ...tests].sort());
 });
 

@@ -192,7 +192,7 @@ test('name_cannot_change_between_a_value_and_children', async (t) => {
   aWorker(t, client, { queues: [queue], handler });
 
   for (const [valueIn, kind] of [
-    [1, 'a value'],
+    [1, 'a value, a sleep or a signal'],
     [2, 'children'],
   ]) {
     const { state, lastError } = await client.awaitJob((await client.enqueueJob({ queue, payload: { valueIn } })).jobId, { timeoutSeconds: 30 });

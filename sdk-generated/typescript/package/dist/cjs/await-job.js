@@ -3,6 +3,7 @@
 "use strict";
 Object.defineProperty(exports, "__esModule", { value: true });
 exports.awaitJob = awaitJob;
+exports.awaitLatest = awaitLatest;
 const check_js_1 = require("./check.js");
 const errors_js_1 = require("./errors.js");
 const pause_js_1 = require("./pause.js");
@@ -12,16 +13,36 @@ const WAIT_SECONDS_MAX = 20;
 const POLL_MS = 1_000;
 /** @internal */
 async function awaitJob(client, jobId, options) {
+    return jobReader(client, options)(jobId, true);
+}
+/** @internal Waits like `awaitJob`, and follows a job of this type to the jobs that replace it in a debounce. */
+async function awaitLatest(client, type, jobId, options) {
+    const read = jobReader(client, options);
+    let job = await read(jobId, true);
+    while (job.type === type && job.state === 'cancelled' && job.supersededBy !== undefined) {
+        const successor = await read(job.supersededBy, false);
+        if (successor.sequenceMode !== 'replace') {
+            break;
+        }
+        job = successor.type === type && successor.finishedAt === undefined ? await read(successor.jobId, true) : successor;
+    }
+    return job;
+}
+/** Returns a function that reads a job, and can wait for it to finish. All its calls share one timeout. */
+function jobReader(client, options) {
     const fields = ['timeoutSeconds', 'requestTimeoutSeconds', 'triesMax', 'signal'];
     const { timeoutSeconds, ...call } = (0, check_js_1.checked)({ name: 'the options of awaitJob', fields }, options);
     if (typeof timeoutSeconds !== 'number' || !(timeoutSeconds >= 0)) {
         throw new RangeError(`timeoutSeconds must be 0 or more, got ${timeoutSeconds}`);
     }
     const deadlineMs = performance.now() + timeoutSeconds * 1000;
+    return (jobId, waits) => poll(client, jobId, waits ? WAIT_SECONDS_MAX : 0, deadlineMs, call);
+}
+async function poll(client, jobId, waitSecondsMax, deadlineMs, call) {
     const warnUnreachable = (0, warnings_js_1.unreachableWarning)();
     while (true) {
         const sentMs = performance.now();
-        const waitSeconds = Math.max(0, Math.min(WAIT_SECONDS_MAX, Math.round((deadlineMs - sentMs) / 1000)));
+        const waitSeconds = Math.max(0, Math.min(waitSecondsMax, Math.round((deadlineMs - sentMs) / 1000)));
         let job;
         try {
             job = await client.getJob(jobId, { ...call, waitSeconds });

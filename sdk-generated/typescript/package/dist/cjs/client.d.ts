@@ -2,9 +2,11 @@
 
 import type { AwaitOptions } from './await-job.js';
 import type { CallOptions } from './call.js';
-import type { JobFields, JobType } from './job-type.js';
+import type { JobFields, JobType, PayloadSchema } from './job-type.js';
 import type { Job } from './models/Job.js';
+import type { Signal } from './models/Signal.js';
 import { Operations } from './operations.js';
+import type { SignalTarget } from './signals.js';
 import type { Token } from './token.js';
 /** What a client is made with. */
 export interface ClientOptions {
@@ -51,6 +53,13 @@ export declare class AgwpClient extends Operations {
      */
     enqueue<Type extends JobType<never, unknown>>(type: Type, payload: Parameters<Type['request']>[0], overrides?: JobFields, options?: CallOptions): Promise<Job>;
     /**
+     * Sends a value to a job's `waitForSignal`, with the errors and retries of `signalJob`. Omit the value for a plain approval.
+     *
+     * @param schema the schema that the handler uses. Without one, the value must be plain JSON
+     * @throws TypeError if the schema rejects the value, or the value would not arrive as sent
+     */
+    sendSignal<Input = unknown>(target: SignalTarget, name: string, value?: [Input][Input extends unknown ? 0 : never], schema?: PayloadSchema<Input, unknown>, options?: CallOptions): Promise<Signal>;
+    /**
      * Returns the job when it has finished, or when the timeout has passed. In the second case the job has no `finishedAt`.
      *
      * @throws RangeError if `timeoutSeconds` is missing or negative
@@ -58,7 +67,8 @@ export declare class AgwpClient extends Operations {
      */
     awaitJob(jobId: string, options: AwaitOptions): Promise<Job>;
     /**
-     * Waits as `awaitJob` does, with the same errors, and returns the decoded result of a job that has passed.
+     * Waits as `awaitJob` does, with the same errors, and returns the decoded result of a job that has passed. If a debounce has replaced
+     * the job, the call follows its successors within the same timeout.
      *
      * @throws JobNotFinished if the timeout has passed
      * @throws JobNotPassed if the job failed, is dead or was cancelled

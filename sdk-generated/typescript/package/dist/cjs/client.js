@@ -9,6 +9,7 @@ const await_result_js_1 = require("./await-result.js");
 const caller_js_1 = require("./caller.js");
 const check_js_1 = require("./check.js");
 const operations_js_1 = require("./operations.js");
+const signals_js_1 = require("./signals.js");
 const token_js_1 = require("./token.js");
 const transport_js_1 = require("./transport.js");
 const CLIENT_OPTIONS = {
@@ -64,6 +65,18 @@ class AgwpClient extends operations_js_1.Operations {
         return this.enqueueJob(type.request(payload, overrides), options);
     }
     /**
+     * Sends a value to a job's `waitForSignal`, with the errors and retries of `signalJob`. Omit the value for a plain approval.
+     *
+     * @param schema the schema that the handler uses. Without one, the value must be plain JSON
+     * @throws TypeError if the schema rejects the value, or the value would not arrive as sent
+     */
+    async sendSignal(target, name,
+    // The index keeps the value from widening Input, like NoInfer of TypeScript 5.4.
+    value, schema, options) {
+        const job = (0, check_js_1.checked)({ name: 'the target of a signal', fields: ['jobId', 'queue', 'uniqueKey', 'requestId'] }, target);
+        return this.signalJob({ ...job, name, value: await (0, signals_js_1.encodeSignal)(name, value, schema) }, options);
+    }
+    /**
      * Returns the job when it has finished, or when the timeout has passed. In the second case the job has no `finishedAt`.
      *
      * @throws RangeError if `timeoutSeconds` is missing or negative
@@ -73,7 +86,8 @@ class AgwpClient extends operations_js_1.Operations {
         return (0, await_job_js_1.awaitJob)(this, jobId, options);
     }
     /**
-     * Waits as `awaitJob` does, with the same errors, and returns the decoded result of a job that has passed.
+     * Waits as `awaitJob` does, with the same errors, and returns the decoded result of a job that has passed. If a debounce has replaced
+     * the job, the call follows its successors within the same timeout.
      *
      * @throws JobNotFinished if the timeout has passed
      * @throws JobNotPassed if the job failed, is dead or was cancelled
@@ -84,7 +98,7 @@ class AgwpClient extends operations_js_1.Operations {
         if (type?.result === undefined) {
             throw new TypeError('awaitResult requires a job type from defineJob that declares a result; use awaitJob for any other job');
         }
-        return (0, await_result_js_1.resultOf)(type, await this.awaitJob(jobId, options));
+        return (0, await_result_js_1.resultOf)(type, await (0, await_job_js_1.awaitLatest)(this, type.type, jobId, options));
     }
 }
 exports.AgwpClient = AgwpClient;

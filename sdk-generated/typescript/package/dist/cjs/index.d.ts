@@ -7,6 +7,7 @@
  */
 export * from './portable.js';
 export { UnfencedServer } from './errors.js';
+export { InvalidSignal, SignalTimeout } from './signals.js';
 export { Outcome } from './worker/outcome.js';
 export type { TypedOutcome } from './worker/outcome.js';
 export { openTelemetry } from './worker/open-telemetry.js';

@@ -16,7 +16,7 @@ var __exportStar = (this && this.__exportStar) || function(m, exports) {
     for (var p in m) if (p !== "default" && !Object.prototype.hasOwnProperty.call(exports, p)) __createBinding(exports, m, p);
 };
 Object.defineProperty(exports, "__esModule", { value: true });
-exports.Worker = exports.ClaimedJob = exports.WaitingForChildren = exports.InvalidStepError = exports.Router = exports.JobFailed = exports.openTelemetry = exports.Outcome = exports.UnfencedServer = void 0;
+exports.Worker = exports.ClaimedJob = exports.WaitingForChildren = exports.InvalidStepError = exports.Router = exports.JobFailed = exports.openTelemetry = exports.Outcome = exports.SignalTimeout = exports.InvalidSignal = exports.UnfencedServer = void 0;
 /**
  * The public surface: what is not named here is not part of the package.
  *
@@ -25,6 +25,9 @@ exports.Worker = exports.ClaimedJob = exports.WaitingForChildren = exports.Inval
 __exportStar(require("./portable.js"), exports);
 var errors_js_1 = require("./errors.js");
 Object.defineProperty(exports, "UnfencedServer", { enumerable: true, get: function () { return errors_js_1.UnfencedServer; } });
+var signals_js_1 = require("./signals.js");
+Object.defineProperty(exports, "InvalidSignal", { enumerable: true, get: function () { return signals_js_1.InvalidSignal; } });
+Object.defineProperty(exports, "SignalTimeout", { enumerable: true, get: function () { return signals_js_1.SignalTimeout; } });
 var outcome_js_1 = require("./worker/outcome.js");
 Object.defineProperty(exports, "Outcome", { enumerable: true, get: function () { return outcome_js_1.Outcome; } });
 var open_telemetry_js_1 = require("./worker/open-telemetry.js");

@@ -25,6 +25,9 @@ export type Validated<Output> = {
 };
 /** The fields of an enqueue request other than its queue, type and payload. */
 export type JobFields = Omit<EnqueueJobRequest, 'queue' | 'type' | 'payload'>;
+/** The fields of an enqueue request that a schedule's `job` can set, other than its queue, type and payload. */
+export type ScheduledJobFields = Omit<JobFields, (typeof UNSCHEDULABLE_FIELDS)[number]>;
+declare const UNSCHEDULABLE_FIELDS: readonly ["runAt", "delaySeconds", "maxDelaySeconds", "startBy", "requestId", "sequenceVersion", "name", "after", "onDependencyFailure"];
 /** The argument of {@link defineJob}. */
 export interface JobDefinition<Input, Output = Input, Returned = unknown, Result = Returned> {
     /** The queue, 1 to 128 characters of `A-Z a-z 0-9 . _ : -`. */
@@ -78,6 +81,11 @@ export interface DefinedJobType<Input, Output = Input, Returned = unknown, Resul
      * @throws TypeError also if the server would reject the job, for example for U+0000 or a payload over 256 KiB
      */
     readonly outboxJson: (payload: Input, overrides?: JobFields) => string;
+    /**
+     * Returns the `job` for `updateSchedule`. It omits the defaults that a schedule rejects, such as `delaySeconds`, and an override of such a field
+     * is a TypeError. The arguments and other errors are those of `request`.
+     */
+    readonly scheduled: (payload: Input, overrides?: ScheduledJobFields) => EnqueueJobRequest;
 }
 /**
  * Defines a job type for producers and workers. Specify the payload type with a `schema`, or as in `defineJob<{ name: string }>(...)`.
@@ -87,3 +95,4 @@ export interface DefinedJobType<Input, Output = Input, Returned = unknown, Resul
 export declare function defineJob<Input extends object = Record<string, unknown>, Output = Input, Returned = unknown, Result = Returned>(definition: (JobDefinition<Input, Output, Returned, Result> & {
     strict: false;
 }) | StrictJobDefinition<Input, Output, Returned, Result>): DefinedJobType<Input, Output, Returned, Result>;
+export {};

@@ -9,6 +9,17 @@ const EnqueueJobRequest_js_1 = require("./models/EnqueueJobRequest.js");
 const round_trip_js_1 = require("./round-trip.js");
 const server_limits_js_1 = require("./server-limits.js");
 const shapes_js_1 = require("./shapes.js");
+const UNSCHEDULABLE_FIELDS = [
+    'runAt',
+    'delaySeconds',
+    'maxDelaySeconds',
+    'startBy',
+    'requestId',
+    'sequenceVersion',
+    'name',
+    'after',
+    'onDependencyFailure',
+];
 /**
  * Defines a job type for producers and workers. Specify the payload type with a `schema`, or as in `defineJob<{ name: string }>(...)`.
  *
@@ -47,5 +58,13 @@ function defineJob(definition) {
         }
         return (0, json_js_1.writeJson)((0, EnqueueJobRequest_js_1.EnqueueJobRequestToJSON)(job));
     };
-    return { queue, type, schema, result, strict, request, outboxJson };
+    const scheduled = (payload, overrides = {}) => {
+        const allowed = fields.filter((field) => !UNSCHEDULABLE_FIELDS.some((other) => other === field));
+        const job = request(payload, (0, check_js_1.checked)({ name: `a scheduled job of ${queue}`, fields: allowed }, overrides));
+        for (const field of UNSCHEDULABLE_FIELDS) {
+            delete job[field];
+        }
+        return job;
+    };
+    return { queue, type, schema, result, strict, request, outboxJson, scheduled };
 }

@@ -10,4 +10,6 @@ export interface TestHistory {
      * For any other name, the job waits.
      */
     children?: Record<string, readonly Partial<Job>[]>;
+    /** The value of each signal by name, or undefined for a signal without a value. A wait for any other signal times out immediately. */
+    signals?: Record<string, unknown>;
 }

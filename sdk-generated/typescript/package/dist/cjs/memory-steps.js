@@ -5,17 +5,21 @@ Object.defineProperty(exports, "__esModule", { value: true });
 exports.MemorySteps = void 0;
 const json_js_1 = require("./json.js");
 const requests_js_1 = require("./requests.js");
+const typed_result_js_1 = require("./typed-result.js");
 const steps_js_1 = require("./worker/steps.js");
 /** @internal Stores steps in memory, for tests of handlers. */
 class MemorySteps {
     values;
     requests = new Map();
+    sleeps = new Map();
+    #signals;
     #results;
     #jobId;
     #stop;
-    constructor(jobId, stop, { steps = {}, children = {} }) {
+    constructor(jobId, stop, { steps = {}, children = {}, signals = {} }) {
         this.values = new Map(Object.entries(steps).map(([name, value]) => [name, asJson(value)]));
         this.#results = new Map(Object.entries(children));
+        this.#signals = new Map(Object.entries(signals).map(([name, value]) => [name, (0, typed_result_js_1.encodeResult)(value)]));
         this.#jobId = jobId;
         this.#stop = stop;
     }
@@ -50,6 +54,17 @@ class MemorySteps {
             throw new RangeError(`step ${name} has ${jobs.length} children, but the test supplies ${results.length} results`);
         }
         return requests.map((request, index) => this.#child(request, results[index]));
+    }
+    async wait(name, wake, signal) {
+        this.#requireHeld();
+        if (this.values.has(name) || this.#results.has(name)) {
+            return undefined;
+        }
+        if (signal) {
+            return { wait: false, signal: this.#signals.has(name) ? 'received' : 'timed_out', value: this.#signals.get(name) };
+        }
+        this.sleeps.set(name, 'until' in wake ? wake.until : wake.durationMilliseconds / 1000);
+        return { wait: false };
     }
     onLost(listener) {
         this.#stop.signal.addEventListener('abort', listener);

@@ -27,7 +27,7 @@ export declare class TestJob extends ClaimedJob {
     /**
      * @param fields a job type's `request(payload)`, or any fields of a `Job`. `attempts` is also the fencing token, and defaults to 1. The
      *   payload is converted to JSON and back, as a server would
-     * @param history the saved steps and finished children that the handler finds
+     * @param history the saved steps, finished children and signals that the handler finds
      * @throws TypeError if a field is unknown, or JSON cannot represent the payload
      */
     constructor(fields?: Partial<Job>, history?: TestHistory);
@@ -35,6 +35,8 @@ export declare class TestJob extends ClaimedJob {
     get savedSteps(): Record<string, unknown>;
     /** The requests of each call of `children`, by name. */
     get enqueuedChildren(): Record<string, EnqueueJobRequest[]>;
+    /** The sleeps that were skipped, by name: the seconds of `sleep`, or the time of `sleepUntil`. */
+    get sleeps(): Record<string, number | Date>;
     /** Whether the job waits for children. The outcome of `run` is then `Outcome.postpone(0)`. */
     get isWaiting(): boolean;
     /**

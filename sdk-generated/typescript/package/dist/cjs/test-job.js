@@ -47,7 +47,7 @@ class TestJob extends worker_js_1.ClaimedJob {
     /**
      * @param fields a job type's `request(payload)`, or any fields of a `Job`. `attempts` is also the fencing token, and defaults to 1. The
      *   payload is converted to JSON and back, as a server would
-     * @param history the saved steps and finished children that the handler finds
+     * @param history the saved steps, finished children and signals that the handler finds
      * @throws TypeError if a field is unknown, or JSON cannot represent the payload
      */
     constructor(fields = {}, history = {}) {
@@ -57,7 +57,7 @@ class TestJob extends worker_js_1.ClaimedJob {
         const maxAttempts = (0, server_limits_js_1.defaultAttempts)(given.sequenceKey, given.sequenceMode);
         const defaults = { jobId: 'test-job', queue: 'test', state: 'claimed', priority: 0, attempts: 1, maxAttempts, claimedBy: 'local|test' };
         const claim = new TestClaim({ ...defaults, ...times, ...given, payload: (0, json_js_1.parseJson)((0, json_js_1.writeJson)(given.payload ?? {})) });
-        const store = new memory_steps_js_1.MemorySteps(claim.job.jobId, claim.stop, (0, check_js_1.checked)({ name: 'TestHistory', fields: ['steps', 'children'] }, history));
+        const store = new memory_steps_js_1.MemorySteps(claim.job.jobId, claim.stop, (0, check_js_1.checked)({ name: 'TestHistory', fields: ['steps', 'children', 'signals'] }, history));
         super(claim, () => store);
         this.#claim = claim;
         this.#store = store;
@@ -69,6 +69,10 @@ class TestJob extends worker_js_1.ClaimedJob {
     /** The requests of each call of `children`, by name. */
     get enqueuedChildren() {
         return Object.fromEntries(this.#store.requests);
+    }
+    /** The sleeps that were skipped, by name: the seconds of `sleep`, or the time of `sleepUntil`. */
+    get sleeps() {
+        return Object.fromEntries(this.#store.sleeps);
     }
     /** Whether the job waits for children. The outcome of `run` is then `Outcome.postpone(0)`. */
     get isWaiting() {

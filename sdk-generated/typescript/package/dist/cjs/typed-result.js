@@ -46,20 +46,20 @@ async function decodeResult(schema, stored) {
     return describesWhole ? whole : (0, decode_js_1.decode)(schema, stored.value);
 }
 /** @internal Returns why `awaitResult` would not return what a handler returned, or undefined if it would. */
-async function resultProblem(schema, result) {
+async function resultProblem(schema, result, field = 'result') {
     const decoded = await decodeResult(schema, result && (0, json_js_1.parseJson)((0, json_js_1.writeJson)(result)));
     if (decoded.issues) {
-        return (0, decode_js_1.describeIssues)('result', decoded.issues);
+        return (0, decode_js_1.describeIssues)(field, decoded.issues);
     }
     // The argument of withResult is already in the stored form.
     if (result === undefined || !ENCODED_FROM.has(result)) {
         return undefined;
     }
     const sent = ENCODED_FROM.get(result);
-    const changed = (0, round_trip_js_1.difference)(sent, decoded.value, 'result');
+    const changed = (0, round_trip_js_1.difference)(sent, decoded.value, field);
     // The schema may transform both forms to the same output.
     const intended = changed === undefined ? undefined : await schema['~standard'].validate(sent);
-    return intended !== undefined && !intended.issues && (0, round_trip_js_1.difference)(intended.value, decoded.value, 'result') === undefined ? undefined : changed;
+    return intended !== undefined && !intended.issues && (0, round_trip_js_1.difference)(intended.value, decoded.value, field) === undefined ? undefined : changed;
 }
 function isWrappedWhenStored(json) {
     return json !== undefined && (typeof json !== 'object' || Array.isArray(json));

@@ -77,7 +77,7 @@ export class Claim {
     get isHeld() {
         return !this.isLost && this.#state === 'held';
     }
-    /** Whether the server has released the claim, so that the job waits for its children. `isLost` is then true too. */
+    /** Whether the server has released the claim, so that the job waits in a step. `isLost` is then true too. */
     get isReleased() {
         return this.#isReleased;
     }

@@ -4,6 +4,7 @@ import { decode, describeIssues } from '../decode.js';
 import { AgwpError, LostClaim, mayPass } from '../errors.js';
 import { strictProblem } from '../round-trip.js';
 import { jsonViolation } from '../server-limits.js';
+import { decodeSignal, InvalidSignal, SignalTimeout } from '../signals.js';
 import { matchChildren } from './match-children.js';
 import { Outcome } from './outcome.js';
 import { StepGate } from './step-gate.js';
@@ -11,12 +12,15 @@ const NAME = /^[A-Za-z0-9._:/@-]{1,128}$/;
 const CHILDREN_MAX = 1_000;
 const VALUE_BYTES_MAX = 64 * 1024;
 const REJECTED_CONTENT_STATUSES = [400, 413];
-/** Unwinds a handler whose claim `job.children` has released. It is not a failure: let it propagate. The worker reports nothing in any case. */
+/**
+ * Unwinds a handler whose claim `children`, `sleep`, `sleepUntil` or `waitForSignal` has released. It is not a failure: let it propagate. The
+ * worker reports nothing in any case.
+ */
 export class WaitingForChildren extends Error {
     /** The outcome that a router's middleware receives in place of this error. */
     outcome = Outcome.postpone(0);
     constructor() {
-        super('the job waits for its children');
+        super('the job waits for its children, a time or a signal');
         this.name = 'WaitingForChildren';
     }
 }
@@ -37,6 +41,11 @@ export class InvalidStepError extends TypeError {
 export function lostClaim(why) {
     return new LostClaim({ status: 0, code: 'not_found', detail: `the claim is lost: ${why}`, fieldErrors: [] });
 }
+function checkSchema(name, schema) {
+    if (schema !== undefined && typeof schema?.['~standard']?.validate !== 'function') {
+        throw new TypeError(`the schema of step ${name} must implement Standard Schema`);
+    }
+}
 /** @internal The steps of one attempt: unique names, the encoding of their values, and the errors that make the job dead. */
 export class Steps {
     #store;
@@ -52,9 +61,7 @@ export class Steps {
             if (typeof run !== 'function') {
                 throw new TypeError(`step ${name} requires a function`);
             }
-            if (schema !== undefined && typeof schema?.['~standard']?.validate !== 'function') {
-                throw new TypeError(`the schema of step ${name} must implement Standard Schema`);
-            }
+            checkSchema(name, schema);
             return this.#gate.step(() => this.#replayOrRun(name, run, schema));
         });
     }
@@ -67,6 +74,22 @@ export class Steps {
             return this.#gate.release(() => this.#collect(name, requests));
         });
     }
+    async sleep(name, wake) {
+        await this.#wait(name, wake, false);
+    }
+    async waitForSignal(name, timeout, schema) {
+        checkSchema(name, schema);
+        // The name stays reserved after either error, because another wait would have the same result.
+        const step = await this.#wait(name, timeout, true);
+        if (step.signal !== 'received') {
+            throw new SignalTimeout(`the signal ${name} did not arrive before its timeout`);
+        }
+        const decoded = schema && (await decodeSignal(schema, step.value));
+        if (decoded?.issues) {
+            throw new InvalidSignal(`the signal ${name} does not decode: ${describeIssues('value', decoded.issues)}`);
+        }
+        return decoded?.value;
+    }
     /** Waits for the steps that the handler has left running. Resolves with the error that makes the job dead, if there is one. */
     async finish() {
         await this.#gate.drain();
@@ -74,6 +97,9 @@ export class Steps {
     }
     async #replayOrRun(name, run, schema) {
         const step = (await this.#store.find(name)) ?? (await this.#save(name, await run(), schema));
+        if (step.wakeAt !== undefined) {
+            throw this.#invalidate(`an earlier attempt used the step name ${name} for a sleep or a signal`);
+        }
         if (step.wait) {
             throw this.#invalidate(`an earlier attempt used the step name ${name} for children`);
         }
@@ -92,8 +118,21 @@ export class Steps {
         if (violation !== undefined) {
             throw this.#invalidate(`step ${name} cannot be saved: ${violation}`);
         }
+        return this.#saving(name, this.#store.save(name, { value }));
+    }
+    #wait(name, wake, signal) {
+        return this.#using(name, () => this.#gate.release(async () => {
+            const step = await this.#saving(name, this.#store.wait(name, wake, signal));
+            if (step === undefined) {
+                throw this.#invalidate(`an earlier attempt used the step name ${name} for another kind of step`);
+            }
+            return step;
+        }));
+    }
+    /** Makes the job dead if the server rejects the content of the step. */
+    async #saving(name, call) {
         try {
-            return await this.#store.save(name, { value });
+            return await call;
         }
         catch (error) {
             const isRejected = error instanceof AgwpError && REJECTED_CONTENT_STATUSES.includes(error.status) && !mayPass(error);
@@ -103,7 +142,7 @@ export class Steps {
     async #collect(name, requests) {
         const stored = await this.#store.children(name, requests);
         if (stored === undefined) {
-            throw this.#invalidate(`an earlier attempt used the step name ${name} for a value`);
+            throw this.#invalidate(`an earlier attempt used the step name ${name} for a value, a sleep or a signal`);
         }
         const matched = matchChildren(requests, stored);
         if (typeof matched === 'string') {

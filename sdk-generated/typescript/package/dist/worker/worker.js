@@ -20,6 +20,7 @@ import { Router } from './router.js';
 import { ServerSteps } from './server-steps.js';
 import { stackTraceOf, wordsOf } from './stack-trace.js';
 import { Steps } from './steps.js';
+import { wakeAfter, wakeAt } from './wake-time.js';
 import { Watchdog } from './watchdog.js';
 const LEASE_SECONDS_DEFAULT = 60;
 const LEASE_SECONDS_MAX = 86_400;
@@ -95,12 +96,16 @@ export class ClaimedJob {
     get fencingToken() {
         return this.#claim.fencingToken;
     }
+    /** The time for which a schedule enqueued the job, which a retry does not change. Undefined for other jobs. */
+    get scheduledFor() {
+        return this.#claim.job.scheduledFor;
+    }
     /** The log of this attempt, which the worker uploads to the server. */
     get log() {
         return { write: (data) => this.#claim.writeLog(types.isUint8Array(data) ? data : Buffer.from(String(data))) };
     }
     /**
-     * Aborted when the handler must stop because the claim is lost, the job times out, the job waits for its children or the worker closes: pass it to
+     * Aborted when the handler must stop because the claim is lost, the job times out, the job waits in a step or the worker closes: pass it to
      * whatever the handler awaits. After the grace period, the worker reports a result only if the handler never read this property.
      */
     get signal() {
@@ -142,6 +147,25 @@ export class ClaimedJob {
      */
     children(name, jobs) {
         return this.#steps.children(name, jobs);
+    }
+    /**
+     * Resolves when the duration has passed since the job first made this call. Until then, the call releases the claim and rejects with
+     * `WaitingForChildren`, like `children`. The name and the other errors are as for `step`.
+     *
+     * @param duration `seconds` is rounded up to milliseconds, and a negative value is 0
+     * @throws RangeError if `seconds` is missing or exceeds 3,650 days
+     */
+    async sleep(name, duration) {
+        const { seconds } = checked({ name: 'the duration of sleep', fields: ['seconds'] }, duration);
+        return this.#steps.sleep(name, wakeAfter('seconds', seconds));
+    }
+    /** Like `sleep`, until a time by the database's clock. Only the job's first call with this name sets the time. */
+    async sleepUntil(name, time) {
+        return this.#steps.sleep(name, wakeAt(time));
+    }
+    async waitForSignal(name, options, schema) {
+        const { timeoutSeconds } = checked({ name: 'the options of waitForSignal', fields: ['timeoutSeconds'] }, options);
+        return this.#steps.waitForSignal(name, wakeAfter('timeoutSeconds', timeoutSeconds), schema);
     }
     /** @internal Returns no promise if the handler has used no step. */
     finishSteps() {

@@ -5,6 +5,13 @@ import { clipped, isOutcome, Outcome, UnstorableResult } from './outcome.js';
 import { wordsOf } from './stack-trace.js';
 import type { ClaimedJob, JobHandler } from './worker.js';
 
+/** The errors that a retry would repeat, with the reason of the dead job. A name also identifies the error of the package's other module format. */
+const TERMINAL_REASONS = new Map([
+  ['UnstorableResult', 'invalid_result'],
+  ['SignalTimeout', 'signal_timeout'],
+  ['InvalidSignal', 'invalid_signal'],
+]);
+
 /**
  * Runs a handler, waits for its steps, and returns the outcome to report. Never rejects: an error ends the attempt, not the worker.
  *
@@ -34,10 +41,10 @@ export async function outcomeOf(
     return outcome;
   }
   onError(error);
-  // The name also identifies the error of the package's other module format.
-  return error instanceof Error && error.name === 'UnstorableResult'
-    ? Outcome.dead('invalid_result', clipped(mask(error.message)))
-    : Outcome.retry('handler_failed', clipped(mask(wordsOf(error))));
+  const reason = error instanceof Error ? TERMINAL_REASONS.get(error.name) : undefined;
+  return reason === undefined
+    ? Outcome.retry('handler_failed', clipped(mask(wordsOf(error))))
+    : Outcome.dead(reason, clipped(mask((error as Error).message)));
 }
 
 function storable(returned: unknown): Outcome {

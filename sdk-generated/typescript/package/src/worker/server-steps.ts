@@ -11,6 +11,7 @@ import { pause } from '../pause.js';
 import type { Claim } from './claim.js';
 import { lostClaim, WaitingForChildren } from './steps.js';
 import type { StepStore, StoredStep } from './steps.js';
+import type { WakeTime } from './wake-time.js';
 
 const FIRST_PAUSE_MS = 100;
 const PAUSE_MS_MAX = 2_000;
@@ -36,13 +37,8 @@ export class ServerSteps implements StepStore {
   }
 
   async children(name: string, jobs: EnqueueJobRequest[]): Promise<Job[] | undefined> {
-    try {
-      await this.#fenced(this.#saveAndWait(name, jobs));
-    } catch (error) {
-      if (error instanceof AgwpError && error.fieldErrors.some(({ field }) => field === 'wait')) {
-        return undefined;
-      }
-      throw error;
+    if ((await this.#waitIn(() => this.#save({ name, jobs, wait: true }))) === undefined) {
+      return undefined;
     }
     const children: Job[] = [];
     let pageToken: string | undefined;
@@ -52,6 +48,12 @@ export class ServerSteps implements StepStore {
       pageToken = page.nextPageToken;
     } while (pageToken);
     return children;
+  }
+
+  wait(name: string, wake: WakeTime, signal: boolean): Promise<StoredStep | undefined> {
+    const { job, label: worker, fencingToken } = this.#claim;
+    const request = { worker, fencingToken, name, signal, ...wake };
+    return this.#waitIn(() => this.#retrying((options) => this.#client.waitInStep(job.jobId, request, options)));
   }
 
   onLost(listener: () => void): void {
@@ -68,13 +70,27 @@ export class ServerSteps implements StepStore {
     return this.#retrying((options) => this.#client.saveStep(job.jobId, { worker, fencingToken, ...fields }, options));
   }
 
-  async #saveAndWait(name: string, jobs: EnqueueJobRequest[]): Promise<void> {
+  /** Resolves with the step if the job need not wait, or with undefined if the name belongs to another kind of step. */
+  async #waitIn(send: () => Promise<SaveStepResponse>): Promise<StoredStep | undefined> {
+    try {
+      return (await this.#fenced(this.#releasing(send))).step;
+    } catch (error) {
+      if (error instanceof AgwpError && error.fieldErrors.some(({ field }) => field === 'wait' || field === 'name')) {
+        return undefined;
+      }
+      throw error;
+    }
+  }
+
+  async #releasing(send: () => Promise<SaveStepResponse>): Promise<SaveStepResponse> {
     // The server rejects output after the release.
     await this.#claim.log?.flush();
     let released = false;
     this.#claim.beginWait();
     try {
-      released = (await this.#save({ name, jobs, wait: true })).waiting;
+      const response = await send();
+      released = response.waiting;
+      return response;
     } catch (error) {
       released = error instanceof IgnoredFieldsError && (error.result as SaveStepResponse).waiting;
       throw error;

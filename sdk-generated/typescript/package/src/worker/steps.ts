@@ -6,22 +6,27 @@ import type { Job } from '../models/Job.js';
 import type { Step } from '../models/Step.js';
 import { strictProblem } from '../round-trip.js';
 import { jsonViolation } from '../server-limits.js';
+import { decodeSignal, InvalidSignal, SignalTimeout } from '../signals.js';
 import { matchChildren } from './match-children.js';
 import { Outcome } from './outcome.js';
 import { StepGate } from './step-gate.js';
+import type { WakeTime } from './wake-time.js';
 
 const NAME = /^[A-Za-z0-9._:/@-]{1,128}$/;
 const CHILDREN_MAX = 1_000;
 const VALUE_BYTES_MAX = 64 * 1024;
 const REJECTED_CONTENT_STATUSES = [400, 413];
 
-/** Unwinds a handler whose claim `job.children` has released. It is not a failure: let it propagate. The worker reports nothing in any case. */
+/**
+ * Unwinds a handler whose claim `children`, `sleep`, `sleepUntil` or `waitForSignal` has released. It is not a failure: let it propagate. The
+ * worker reports nothing in any case.
+ */
 export class WaitingForChildren extends Error {
   /** The outcome that a router's middleware receives in place of this error. */
   readonly outcome: Outcome = Outcome.postpone(0);
 
   constructor() {
-    super('the job waits for its children');
+    super('the job waits for its children, a time or a signal');
     this.name = 'WaitingForChildren';
   }
 }
@@ -46,15 +51,23 @@ export function lostClaim(why: string): LostClaim {
   return new LostClaim({ status: 0, code: 'not_found', detail: `the claim is lost: ${why}`, fieldErrors: [] });
 }
 
+function checkSchema(name: string, schema: PayloadSchema<unknown> | undefined): void {
+  if (schema !== undefined && typeof schema?.['~standard']?.validate !== 'function') {
+    throw new TypeError(`the schema of step ${name} must implement Standard Schema`);
+  }
+}
+
 /** @internal */
-export type StoredStep = Pick<Step, 'value' | 'wait'>;
+export type StoredStep = Pick<Step, 'value' | 'wait' | 'wakeAt' | 'signal'>;
 
 /** @internal Stores the steps of one job. */
 export interface StepStore {
   find(name: string): Promise<StoredStep | undefined>;
   save(name: string, value: { value: unknown }): Promise<StoredStep>;
-  /** Resolves with undefined if the name belongs to a step with a value. */
+  /** Resolves with undefined if the name belongs to another kind of step. */
   children(name: string, jobs: EnqueueJobRequest[]): Promise<Job[] | undefined>;
+  /** Resolves when the sleep or the wait for a signal has ended, or with undefined if the name belongs to another kind of step. */
+  wait(name: string, wake: WakeTime, signal: boolean): Promise<StoredStep | undefined>;
   /** Sets the function to call when the claim is lost or released. */
   onLost(listener: () => void): void;
 }
@@ -76,9 +89,7 @@ export class Steps {
       if (typeof run !== 'function') {
         throw new TypeError(`step ${name} requires a function`);
       }
-      if (schema !== undefined && typeof schema?.['~standard']?.validate !== 'function') {
-        throw new TypeError(`the schema of step ${name} must implement Standard Schema`);
-      }
+      checkSchema(name, schema);
       return this.#gate.step(() => this.#replayOrRun(name, run, schema));
     });
   }
@@ -93,6 +104,24 @@ export class Steps {
     });
   }
 
+  async sleep(name: string, wake: WakeTime): Promise<void> {
+    await this.#wait(name, wake, false);
+  }
+
+  async waitForSignal(name: string, timeout: WakeTime, schema: PayloadSchema<unknown> | undefined): Promise<unknown> {
+    checkSchema(name, schema);
+    // The name stays reserved after either error, because another wait would have the same result.
+    const step = await this.#wait(name, timeout, true);
+    if (step.signal !== 'received') {
+      throw new SignalTimeout(`the signal ${name} did not arrive before its timeout`);
+    }
+    const decoded = schema && (await decodeSignal(schema, step.value));
+    if (decoded?.issues) {
+      throw new InvalidSignal(`the signal ${name} does not decode: ${describeIssues('value', decoded.issues)}`);
+    }
+    return decoded?.value;
+  }
+
   /** Waits for the steps that the handler has left running. Resolves with the error that makes the job dead, if there is one. */
   async finish(): Promise<InvalidStepError | undefined> {
     await this.#gate.drain();
@@ -101,6 +130,9 @@ export class Steps {
 
   async #replayOrRun(name: string, run: () => unknown, schema: PayloadSchema<unknown> | undefined): Promise<unknown> {
     const step = (await this.#store.find(name)) ?? (await this.#save(name, await run(), schema));
+    if (step.wakeAt !== undefined) {
+      throw this.#invalidate(`an earlier attempt used the step name ${name} for a sleep or a signal`);
+    }
     if (step.wait) {
       throw this.#invalidate(`an earlier attempt used the step name ${name} for children`);
     }
@@ -120,8 +152,25 @@ export class Steps {
     if (violation !== undefined) {
       throw this.#invalidate(`step ${name} cannot be saved: ${violation}`);
     }
+    return this.#saving(name, this.#store.save(name, { value }));
+  }
+
+  #wait(name: string, wake: WakeTime, signal: boolean): Promise<StoredStep> {
+    return this.#using(name, () =>
+      this.#gate.release(async () => {
+        const step = await this.#saving(name, this.#store.wait(name, wake, signal));
+        if (step === undefined) {
+          throw this.#invalidate(`an earlier attempt used the step name ${name} for another kind of step`);
+        }
+        return step;
+      }),
+    );
+  }
+
+  /** Makes the job dead if the server rejects the content of the step. */
+  async #saving<T>(name: string, call: Promise<T>): Promise<T> {
     try {
-      return await this.#store.save(name, { value });
+      return await call;
     } catch (error) {
       const isRejected = error instanceof AgwpError && REJECTED_CONTENT_STATUSES.includes(error.status) && !mayPass(error);
       throw isRejected ? this.#invalidate(`step ${name} cannot be saved: ${(error as Error).message}`) : error;
@@ -131,7 +180,7 @@ export class Steps {
   async #collect(name: string, requests: EnqueueJobRequest[]): Promise<Job[]> {
     const stored = await this.#store.children(name, requests);
     if (stored === undefined) {
-      throw this.#invalidate(`an earlier attempt used the step name ${name} for a value`);
+      throw this.#invalidate(`an earlier attempt used the step name ${name} for a value, a sleep or a signal`);
     }
     const matched = matchChildren(requests, stored);
     if (typeof matched === 'string') {

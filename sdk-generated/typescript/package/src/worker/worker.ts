@@ -28,6 +28,7 @@ import { ServerSteps } from './server-steps.js';
 import { stackTraceOf, wordsOf } from './stack-trace.js';
 import { Steps } from './steps.js';
 import type { InvalidStepError, StepStore } from './steps.js';
+import { wakeAfter, wakeAt } from './wake-time.js';
 import { Watchdog } from './watchdog.js';
 
 const LEASE_SECONDS_DEFAULT = 60;
@@ -70,7 +71,7 @@ export interface WorkerListener {
   handlerFailed?(job: Job, thrown: unknown): void;
   /** The server has taken the outcome: the handler's, or a failure with the reason `invalid_result` or `outcome_refused` if it rejected that. */
   reported?(job: Job, outcome: Outcome): void;
-  /** The claim went back unused, since the worker drains, the handler postponed the job, or the job waits for its children. */
+  /** The claim went back unused, since the worker drains, the handler postponed the job, or the job waits for children, a time or a signal. */
   released?(job: Job): void;
   /** The claim was lost or the job timed out, so the handler was stopped and nothing is reported. `why` is in words. */
   lost?(job: Job, why: string): void;
@@ -204,13 +205,18 @@ export class ClaimedJob {
     return this.#claim.fencingToken;
   }
 
+  /** The time for which a schedule enqueued the job, which a retry does not change. Undefined for other jobs. */
+  get scheduledFor(): Date | undefined {
+    return this.#claim.job.scheduledFor;
+  }
+
   /** The log of this attempt, which the worker uploads to the server. */
   get log(): LogWriter {
     return { write: (data) => this.#claim.writeLog(types.isUint8Array(data) ? data : Buffer.from(String(data))) };
   }
 
   /**
-   * Aborted when the handler must stop because the claim is lost, the job times out, the job waits for its children or the worker closes: pass it to
+   * Aborted when the handler must stop because the claim is lost, the job times out, the job waits in a step or the worker closes: pass it to
    * whatever the handler awaits. After the grace period, the worker reports a result only if the handler never read this property.
    */
   get signal(): AbortSignal {
@@ -275,6 +281,43 @@ export class ClaimedJob {
    */
   children(name: string, jobs: readonly EnqueueJobRequest[]): Promise<Job[]> {
     return this.#steps.children(name, jobs);
+  }
+
+  /**
+   * Resolves when the duration has passed since the job first made this call. Until then, the call releases the claim and rejects with
+   * `WaitingForChildren`, like `children`. The name and the other errors are as for `step`.
+   *
+   * @param duration `seconds` is rounded up to milliseconds, and a negative value is 0
+   * @throws RangeError if `seconds` is missing or exceeds 3,650 days
+   */
+  async sleep(name: string, duration: { seconds: number }): Promise<void> {
+    const { seconds } = checked({ name: 'the duration of sleep', fields: ['seconds'] }, duration);
+    return this.#steps.sleep(name, wakeAfter('seconds', seconds));
+  }
+
+  /** Like `sleep`, until a time by the database's clock. Only the job's first call with this name sets the time. */
+  async sleepUntil(name: string, time: Date): Promise<void> {
+    return this.#steps.sleep(name, wakeAt(time));
+  }
+
+  /**
+   * Resolves when the job has received the signal of this name, and ignores its value. Until then, the call waits like `sleep`, with the
+   * same errors.
+   *
+   * @param options `timeoutSeconds` counts from the job's first call with this name
+   * @throws SignalTimeout if the timeout expired first. Every later attempt gets the same error
+   */
+  waitForSignal(name: string, options: { timeoutSeconds: number }): Promise<void>;
+  /**
+   * Waits for a signal, and resolves with its value, which the schema decodes like a result.
+   *
+   * @throws SignalTimeout if the timeout expired first
+   * @throws InvalidSignal if the schema rejects the value
+   */
+  waitForSignal<Output>(name: string, options: { timeoutSeconds: number }, schema: PayloadSchema<unknown, Output>): Promise<Output>;
+  async waitForSignal(name: string, options: { timeoutSeconds: number }, schema?: PayloadSchema<unknown>): Promise<unknown> {
+    const { timeoutSeconds } = checked({ name: 'the options of waitForSignal', fields: ['timeoutSeconds'] }, options);
+    return this.#steps.waitForSignal(name, wakeAfter('timeoutSeconds', timeoutSeconds), schema);
   }
 
   /** @internal Returns no promise if the handler has used no step. */

@@ -8,6 +8,12 @@ const mask_js_1 = require("../mask.js");
 const server_limits_js_1 = require("../server-limits.js");
 const outcome_js_1 = require("./outcome.js");
 const stack_trace_js_1 = require("./stack-trace.js");
+/** The errors that a retry would repeat, with the reason of the dead job. A name also identifies the error of the package's other module format. */
+const TERMINAL_REASONS = new Map([
+    ['UnstorableResult', 'invalid_result'],
+    ['SignalTimeout', 'signal_timeout'],
+    ['InvalidSignal', 'invalid_signal'],
+]);
 /**
  * Runs a handler, waits for its steps, and returns the outcome to report. Never rejects: an error ends the attempt, not the worker.
  *
@@ -33,10 +39,10 @@ async function outcomeOf(handler, job, onError, mask = mask_js_1.maskSecrets) {
         return outcome;
     }
     onError(error);
-    // The name also identifies the error of the package's other module format.
-    return error instanceof Error && error.name === 'UnstorableResult'
-        ? outcome_js_1.Outcome.dead('invalid_result', (0, outcome_js_1.clipped)(mask(error.message)))
-        : outcome_js_1.Outcome.retry('handler_failed', (0, outcome_js_1.clipped)(mask((0, stack_trace_js_1.wordsOf)(error))));
+    const reason = error instanceof Error ? TERMINAL_REASONS.get(error.name) : undefined;
+    return reason === undefined
+        ? outcome_js_1.Outcome.retry('handler_failed', (0, outcome_js_1.clipped)(mask((0, stack_trace_js_1.wordsOf)(error))))
+        : outcome_js_1.Outcome.dead(reason, (0, outcome_js_1.clipped)(mask(error.message)));
 }
 function storable(returned) {
     if (!(0, outcome_js_1.isOutcome)(returned)) {

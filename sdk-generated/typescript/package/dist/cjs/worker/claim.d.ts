@@ -30,7 +30,7 @@ export declare class Claim {
     get signal(): AbortSignal;
     get isLost(): boolean;
     get isHeld(): boolean;
-    /** Whether the server has released the claim, so that the job waits for its children. `isLost` is then true too. */
+    /** Whether the server has released the claim, so that the job waits in a step. `isLost` is then true too. */
     get isReleased(): boolean;
     /** Precedes a request that may release the claim. Until `endWait`, a rejected heartbeat does not prove a loss. */
     beginWait(): void;

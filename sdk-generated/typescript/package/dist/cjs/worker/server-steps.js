@@ -26,14 +26,8 @@ class ServerSteps {
         return (await this.#fenced(this.#save({ name, value }))).step;
     }
     async children(name, jobs) {
-        try {
-            await this.#fenced(this.#saveAndWait(name, jobs));
-        }
-        catch (error) {
-            if (error instanceof errors_js_1.AgwpError && error.fieldErrors.some(({ field }) => field === 'wait')) {
-                return undefined;
-            }
-            throw error;
+        if ((await this.#waitIn(() => this.#save({ name, jobs, wait: true }))) === undefined) {
+            return undefined;
         }
         const children = [];
         let pageToken;
@@ -43,6 +37,11 @@ class ServerSteps {
             pageToken = page.nextPageToken;
         } while (pageToken);
         return children;
+    }
+    wait(name, wake, signal) {
+        const { job, label: worker, fencingToken } = this.#claim;
+        const request = { worker, fencingToken, name, signal, ...wake };
+        return this.#waitIn(() => this.#retrying((options) => this.#client.waitInStep(job.jobId, request, options)));
     }
     onLost(listener) {
         this.#claim.onEnd = listener;
@@ -55,13 +54,27 @@ class ServerSteps {
         const { job, label: worker, fencingToken } = this.#claim;
         return this.#retrying((options) => this.#client.saveStep(job.jobId, { worker, fencingToken, ...fields }, options));
     }
-    async #saveAndWait(name, jobs) {
+    /** Resolves with the step if the job need not wait, or with undefined if the name belongs to another kind of step. */
+    async #waitIn(send) {
+        try {
+            return (await this.#fenced(this.#releasing(send))).step;
+        }
+        catch (error) {
+            if (error instanceof errors_js_1.AgwpError && error.fieldErrors.some(({ field }) => field === 'wait' || field === 'name')) {
+                return undefined;
+            }
+            throw error;
+        }
+    }
+    async #releasing(send) {
         // The server rejects output after the release.
         await this.#claim.log?.flush();
         let released = false;
         this.#claim.beginWait();
         try {
-            released = (await this.#save({ name, jobs, wait: true })).waiting;
+            const response = await send();
+            released = response.waiting;
+            return response;
         }
         catch (error) {
             released = error instanceof errors_js_1.IgnoredFieldsError && error.result.waiting;

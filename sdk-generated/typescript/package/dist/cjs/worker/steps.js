@@ -8,6 +8,7 @@ const decode_js_1 = require("../decode.js");
 const errors_js_1 = require("../errors.js");
 const round_trip_js_1 = require("../round-trip.js");
 const server_limits_js_1 = require("../server-limits.js");
+const signals_js_1 = require("../signals.js");
 const match_children_js_1 = require("./match-children.js");
 const outcome_js_1 = require("./outcome.js");
 const step_gate_js_1 = require("./step-gate.js");
@@ -15,12 +16,15 @@ const NAME = /^[A-Za-z0-9._:/@-]{1,128}$/;
 const CHILDREN_MAX = 1_000;
 const VALUE_BYTES_MAX = 64 * 1024;
 const REJECTED_CONTENT_STATUSES = [400, 413];
-/** Unwinds a handler whose claim `job.children` has released. It is not a failure: let it propagate. The worker reports nothing in any case. */
+/**
+ * Unwinds a handler whose claim `children`, `sleep`, `sleepUntil` or `waitForSignal` has released. It is not a failure: let it propagate. The
+ * worker reports nothing in any case.
+ */
 class WaitingForChildren extends Error {
     /** The outcome that a router's middleware receives in place of this error. */
     outcome = outcome_js_1.Outcome.postpone(0);
     constructor() {
-        super('the job waits for its children');
+        super('the job waits for its children, a time or a signal');
         this.name = 'WaitingForChildren';
     }
 }
@@ -43,6 +47,11 @@ exports.InvalidStepError = InvalidStepError;
 function lostClaim(why) {
     return new errors_js_1.LostClaim({ status: 0, code: 'not_found', detail: `the claim is lost: ${why}`, fieldErrors: [] });
 }
+function checkSchema(name, schema) {
+    if (schema !== undefined && typeof schema?.['~standard']?.validate !== 'function') {
+        throw new TypeError(`the schema of step ${name} must implement Standard Schema`);
+    }
+}
 /** @internal The steps of one attempt: unique names, the encoding of their values, and the errors that make the job dead. */
 class Steps {
     #store;
@@ -58,9 +67,7 @@ class Steps {
             if (typeof run !== 'function') {
                 throw new TypeError(`step ${name} requires a function`);
             }
-            if (schema !== undefined && typeof schema?.['~standard']?.validate !== 'function') {
-                throw new TypeError(`the schema of step ${name} must implement Standard Schema`);
-            }
+            checkSchema(name, schema);
             return this.#gate.step(() => this.#replayOrRun(name, run, schema));
         });
     }
@@ -73,6 +80,22 @@ class Steps {
             return this.#gate.release(() => this.#collect(name, requests));
         });
     }
+    async sleep(name, wake) {
+        await this.#wait(name, wake, false);
+    }
+    async waitForSignal(name, timeout, schema) {
+        checkSchema(name, schema);
+        // The name stays reserved after either error, because another wait would have the same result.
+        const step = await this.#wait(name, timeout, true);
+        if (step.signal !== 'received') {
+            throw new signals_js_1.SignalTimeout(`the signal ${name} did not arrive before its timeout`);
+        }
+        const decoded = schema && (await (0, signals_js_1.decodeSignal)(schema, step.value));
+        if (decoded?.issues) {
+            throw new signals_js_1.InvalidSignal(`the signal ${name} does not decode: ${(0, decode_js_1.describeIssues)('value', decoded.issues)}`);
+        }
+        return decoded?.value;
+    }
     /** Waits for the steps that the handler has left running. Resolves with the error that makes the job dead, if there is one. */
     async finish() {
         await this.#gate.drain();
@@ -80,6 +103,9 @@ class Steps {
     }
     async #replayOrRun(name, run, schema) {
         const step = (await this.#store.find(name)) ?? (await this.#save(name, await run(), schema));
+        if (step.wakeAt !== undefined) {
+            throw this.#invalidate(`an earlier attempt used the step name ${name} for a sleep or a signal`);
+        }
         if (step.wait) {
             throw this.#invalidate(`an earlier attempt used the step name ${name} for children`);
         }
@@ -98,8 +124,21 @@ class Steps {
         if (violation !== undefined) {
             throw this.#invalidate(`step ${name} cannot be saved: ${violation}`);
         }
+        return this.#saving(name, this.#store.save(name, { value }));
+    }
+    #wait(name, wake, signal) {
+        return this.#using(name, () => this.#gate.release(async () => {
+            const step = await this.#saving(name, this.#store.wait(name, wake, signal));
+            if (step === undefined) {
+                throw this.#invalidate(`an earlier attempt used the step name ${name} for another kind of step`);
+            }
+            return step;
+        }));
+    }
+    /** Makes the job dead if the server rejects the content of the step. */
+    async #saving(name, call) {
         try {
-            return await this.#store.save(name, { value });
+            return await call;
         }
         catch (error) {
             const isRejected = error instanceof errors_js_1.AgwpError && REJECTED_CONTENT_STATUSES.includes(error.status) && !(0, errors_js_1.mayPass)(error);
@@ -109,7 +148,7 @@ class Steps {
     async #collect(name, requests) {
         const stored = await this.#store.children(name, requests);
         if (stored === undefined) {
-            throw this.#invalidate(`an earlier attempt used the step name ${name} for a value`);
+            throw this.#invalidate(`an earlier attempt used the step name ${name} for a value, a sleep or a signal`);
         }
         const matched = (0, match_children_js_1.matchChildren)(requests, stored);
         if (typeof matched === 'string') {

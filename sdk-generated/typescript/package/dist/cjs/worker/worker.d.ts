@@ -23,7 +23,7 @@ export interface WorkerListener {
     handlerFailed?(job: Job, thrown: unknown): void;
     /** The server has taken the outcome: the handler's, or a failure with the reason `invalid_result` or `outcome_refused` if it rejected that. */
     reported?(job: Job, outcome: Outcome): void;
-    /** The claim went back unused, since the worker drains, the handler postponed the job, or the job waits for its children. */
+    /** The claim went back unused, since the worker drains, the handler postponed the job, or the job waits for children, a time or a signal. */
     released?(job: Job): void;
     /** The claim was lost or the job timed out, so the handler was stopped and nothing is reported. `why` is in words. */
     lost?(job: Job, why: string): void;
@@ -108,10 +108,12 @@ export declare class ClaimedJob {
      * call; give it to every store you write to for the job, so that a paused worker cannot write over what its successor wrote.
      */
     get fencingToken(): number | bigint;
+    /** The time for which a schedule enqueued the job, which a retry does not change. Undefined for other jobs. */
+    get scheduledFor(): Date | undefined;
     /** The log of this attempt, which the worker uploads to the server. */
     get log(): LogWriter;
     /**
-     * Aborted when the handler must stop because the claim is lost, the job times out, the job waits for its children or the worker closes: pass it to
+     * Aborted when the handler must stop because the claim is lost, the job times out, the job waits in a step or the worker closes: pass it to
      * whatever the handler awaits. After the grace period, the worker reports a result only if the handler never read this property.
      */
     get signal(): AbortSignal;
@@ -155,6 +157,37 @@ export declare class ClaimedJob {
      * @throws InvalidStepError if an earlier attempt enqueued other jobs under this name; their order may differ. The job becomes dead
      */
     children(name: string, jobs: readonly EnqueueJobRequest[]): Promise<Job[]>;
+    /**
+     * Resolves when the duration has passed since the job first made this call. Until then, the call releases the claim and rejects with
+     * `WaitingForChildren`, like `children`. The name and the other errors are as for `step`.
+     *
+     * @param duration `seconds` is rounded up to milliseconds, and a negative value is 0
+     * @throws RangeError if `seconds` is missing or exceeds 3,650 days
+     */
+    sleep(name: string, duration: {
+        seconds: number;
+    }): Promise<void>;
+    /** Like `sleep`, until a time by the database's clock. Only the job's first call with this name sets the time. */
+    sleepUntil(name: string, time: Date): Promise<void>;
+    /**
+     * Resolves when the job has received the signal of this name, and ignores its value. Until then, the call waits like `sleep`, with the
+     * same errors.
+     *
+     * @param options `timeoutSeconds` counts from the job's first call with this name
+     * @throws SignalTimeout if the timeout expired first. Every later attempt gets the same error
+     */
+    waitForSignal(name: string, options: {
+        timeoutSeconds: number;
+    }): Promise<void>;
+    /**
+     * Waits for a signal, and resolves with its value, which the schema decodes like a result.
+     *
+     * @throws SignalTimeout if the timeout expired first
+     * @throws InvalidSignal if the schema rejects the value
+     */
+    waitForSignal<Output>(name: string, options: {
+        timeoutSeconds: number;
+    }, schema: PayloadSchema<unknown, Output>): Promise<Output>;
 }
 /**
  * Claims jobs and runs a handler for each, heartbeats meanwhile and reports how it ended.
