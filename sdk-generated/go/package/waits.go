@@ -2,9 +2,7 @@ package agwp
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"slices"
 	"time"
 )
 
@@ -110,9 +108,8 @@ func (c *claim) waitInStep(ctx context.Context, request WaitInStepRequest) (*Ste
 	defer c.steps.suspendEnclosing(ctx)()
 	return useStepName(c, request.Name, func() (*Step, error) {
 		saved, err := c.writeStep(ctx, ErrWaiting, func() (*SaveStepResponse, error) { return c.steps.store.WaitInStep(ctx, c.job.JobId, request) })
-		var rejection *Error
 		switch {
-		case errors.As(err, &rejection) && slices.ContainsFunc(rejection.FieldErrors, func(each FieldError) bool { return each.Field == "name" }):
+		case isRejectedContent(err):
 			return nil, invalidStep("cannot wait in step %q: %v", request.Name, err)
 		case err != nil:
 			return nil, err

@@ -51,6 +51,8 @@ pub(crate) fn encode<T: Serialize + DeserializeOwned + PartialEq>(name: &str, va
 
 /// Reverses [`encode`].
 pub(crate) fn decode<T: DeserializeOwned>(value: Option<&Object>) -> serde_json::Result<T> {
+    // A handler that wants no value must not fail because an approval came with a note.
+    let value = value.filter(|_| std::any::type_name::<T>() != "()");
     job_result::decode_at(ROOT, value).or_else(|why| match value.map(Object::as_str) {
         Some("{}") => job_result::decode_at(ROOT, None).map_err(|_| why),
         _ => Err(why),

@@ -253,7 +253,7 @@ impl Steps {
                 StepStore::Memory(steps) => steps.wait(request),
             }
         });
-        self.track_release(claim, Some(Cancellation::Waiting), saving).await.map_err(|error| self.fail_if_invalid(error, &request.name, false))
+        self.track_release(claim, Some(Cancellation::Waiting), saving).await.map_err(|error| self.fail_if_invalid(error, &request.name, true))
     }
 
     /// Ends the claim with the cancellation `release` if the server has released it. `None` is for a request that cannot release the claim.
@@ -277,10 +277,10 @@ impl Steps {
         saved
     }
 
-    fn fail_if_invalid(&self, error: Error, name: &str, has_value: bool) -> Error {
+    fn fail_if_invalid(&self, error: Error, name: &str, is_final: bool) -> Error {
         match error {
             Error::InvalidStep(message) => self.fail(INVALID_STEP, message),
-            Error::Refused(refusal) if is_fatal(&refusal, has_value) => {
+            Error::Refused(refusal) if is_fatal(&refusal, is_final) => {
                 self.fail(INVALID_STEP, format!("the server rejected step {name}: {}", refusal.detail))
             }
             other => other,
@@ -288,9 +288,9 @@ impl Steps {
     }
 }
 
-/// Whether the server rejected the step's value, or has stored the name as another kind of step.
-fn is_fatal(refusal: &Refusal, has_value: bool) -> bool {
-    matches!(refusal.status, 400 | 413) && (has_value || refusal.field_errors.iter().any(|error| matches!(error.field.as_str(), "wait" | "name")))
+/// Whether the server rejected a step's value or a wait, which `is_final` marks, or has stored the name as another kind of step.
+fn is_fatal(refusal: &Refusal, is_final: bool) -> bool {
+    matches!(refusal.status, 400 | 413) && (is_final || refusal.field_errors.iter().any(|error| matches!(error.field.as_str(), "wait" | "name")))
 }
 
 /// Retries transient errors while the claim is held.

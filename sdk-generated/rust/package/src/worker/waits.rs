@@ -32,7 +32,7 @@ impl ClaimedJob {
     ///
     /// # Errors
     ///
-    /// Those of [`sleep`](Self::sleep), and [`Error::Refused`] if the time is over 3,650 days from now.
+    /// Those of [`sleep`](Self::sleep), and [`Error::InvalidStep`] if the time is over 3,650 days from now.
     pub async fn sleep_until(&self, name: &str, time: Timestamp) -> Result<(), Error> {
         self.wait(self.wait_request(name).until(time)).await.map(drop)
     }
@@ -40,7 +40,7 @@ impl ClaimedJob {
     /// Returns the value that [`Client::send_signal`](crate::Client::send_signal) sent to this job under this name. Until the signal arrives, the
     /// job waits as in [`sleep`](Self::sleep). Every attempt gets the same value, or the same timeout.
     ///
-    /// The value is decoded like a typed result. Use `()` for a signal without a value, and [`Object`](crate::Object) to accept any value.
+    /// The value is decoded like a typed result. Use `()` to ignore the value, and [`Object`](crate::Object) to accept any value.
     ///
     /// # Errors
     ///
