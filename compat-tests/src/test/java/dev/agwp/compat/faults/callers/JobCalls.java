@@ -45,6 +45,7 @@ public final class JobCalls {
   /** Jobs that a failure has left halting their sequences. */
   private final Recent<String> halting = new Recent<>(4);
   private final LogCalls logs = new LogCalls();
+  private final SignalCalls signals = new SignalCalls();
   private final AtomicLong sequenceJobs = new AtomicLong();
 
   /** @param run no other run on the same cluster has the number */
@@ -59,7 +60,7 @@ public final class JobCalls {
   private record Asked(Call call, ObjectNode body) {}
 
   public void step(Session caller) {
-    int dice = caller.random.nextInt(136);
+    int dice = caller.random.nextInt(148);
     Claim claim = claims.any(caller.random);
     if (dice < 8 || claim == null && dice < 50) {
       enqueue(caller);
@@ -83,6 +84,11 @@ public final class JobCalls {
       useSteps(caller, caller.random.nextBoolean() ? claim : Objects.requireNonNullElse(keptAlive.any(caller.random), claim), dice < 128);
     } else if (dice < 134) {
       skip(caller, Objects.requireNonNullElse(halting.any(caller.random), claim.jobId()));
+    } else if (dice < 141) {
+      Asked asked = ask(caller.random, Action.WAIT, claim);
+      signals.waitInAnyStep(caller, asked.call(), asked.body());
+    } else if (dice < 146) {
+      signals.send(caller, claim.jobId());
     } else {
       rerun(caller, Objects.requireNonNullElse((caller.random.nextInt(5) == 0 ? olderJobs : jobs).any(caller.random), claim.jobId()));
     }
@@ -177,8 +183,13 @@ public final class JobCalls {
     String jobId = job.get("job_id").asText();
     long token = job.get("attempts").asLong();
     caller.keep(call.of(jobId, Action.CLAIM, token, job));
-    (caller.random.nextInt(10) == 0 ? keptAlive : claims).add(new Claim(jobId, call.by(), token));
+    Claim claim = new Claim(jobId, call.by(), token);
+    (caller.random.nextInt(10) == 0 ? keptAlive : claims).add(claim);
     jobs.add(jobId);
+    if (signals.hasWaited(jobId)) {
+      Asked asked = ask(caller.random, Action.WAIT, claim);
+      signals.replay(caller, asked.call(), asked.body());
+    }
   }
 
   private static void ofOperator(Session caller, String jobId, int dice) {

@@ -43,6 +43,7 @@ public final class LastLook {
     Map<String, Set<Long>> logs = LogCalls.attemptsToRead(history);
     history.calls().stream().filter(call -> call.action() == Action.APPEND_ARTIFACT).map(Call::subject).distinct().toList()
         .forEach(jobId -> caller.keep(Session.answered("a read of the artifact of " + jobId, () -> ArtifactCalls.read(caller, jobId))));
+    SignalCalls.resendAcknowledged(caller, history);
     List<String> gone = new ArrayList<>();
     for (String jobId : jobIds) {
       // Before the job, so that a log that is removed meanwhile is found in the archive.

@@ -66,6 +66,7 @@ public final class AuditCheck {
     List<String> faults = new ArrayList<>();
     Map<String, Long> events = new HashMap<>();
     Map<String, String> lastClaims = new HashMap<>();
+    SignalAudit signals = new SignalAudit();
     byte[] chain = startHash;
     long seq = startSeq;
     for (boolean last = false; !last;) {
@@ -99,12 +100,14 @@ public final class AuditCheck {
         } else if (kind.equals("job_heartbeat") && !claim.equals(lastClaims.getOrDefault(jobId, claim))) {
           faults.add("a heartbeat is on record that is not of the last claim, " + lastClaims.get(jobId) + ": " + event);
         }
+        signals.add(event);
         last |= jobId.equals(lastJobId);
       }
     }
     check(history, endNanos, events, faults);
     checkTimeouts(history, endNanos, events, faults);
     checkSteps(history, events, faults);
+    faults.addAll(signals.faults(history.calls()));
     return faults;
   }
 
@@ -150,7 +153,7 @@ public final class AuditCheck {
 
   /** Each revision of a step that a response shows must have exactly one event. */
   private static void checkSteps(History history, Map<String, Long> events, List<String> faults) {
-    history.calls().stream().filter(call -> call.isOk() && call.told().has("step"))
+    history.calls().stream().filter(call -> call.isOk() && call.action() != Action.WAIT && call.told().has("step"))
         .map(call -> call.subject() + " step=" + call.told().at("/step/name").asText() + " revision=" + call.told().at("/step/revision").asInt())
         .distinct().filter(step -> events.getOrDefault(step, 0L) != 1)
         .forEach(step -> faults.add(events.getOrDefault(step, 0L) + " events for " + step));

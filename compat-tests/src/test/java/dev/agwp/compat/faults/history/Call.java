@@ -27,6 +27,10 @@ public record Call(String subject, Action action, String by, Long token, String 
     ENQUEUE, CLAIM, HEARTBEAT, COMPLETE, FAIL, RELEASE, CANCEL, RETRY, GET, APPEND_LOG, READ_LOG, APPEND_ARTIFACT, READ_ARTIFACT, RERUN, SKIP,
     /** Calls of a holder on a step. {@link Call#said} is a {@link StepRequest}, or the name to find. */
     SAVE_STEP, FIND_STEP,
+    /** A holder's sleep or wait for a signal. {@link Call#said} is a {@link WaitRequest}. */
+    WAIT,
+    /** {@link Call#said} is a {@link SignalRequest}. */
+    SIGNAL,
     /** A further enqueue with the request ID of an earlier one. It has no subject, because it changes no job. */
     RESEND,
     /** What retention does, as the archive tells of it. */

@@ -48,7 +48,7 @@ public final class HistoryCheck {
     List<Call> mayCount = Waits.withCascadedCancellations(history.calls().stream().filter(not(Call::saysNothingWasDone)).toList());
     Map<String, List<Call>> bySubject = mayCount.stream().filter(call -> call.subject() != null).collect(groupingBy(Call::subject));
     bySubject.entrySet().parallelStream().forEach(each -> {
-      String fault = each.getValue().get(0).action().isOfJob() ? ofJob(Waits.asReleases(each.getValue()))
+      String fault = each.getValue().get(0).action().isOfJob() ? ofJob(Waits.withFirstSignals(Waits.asReleases(each.getValue())))
           : new Linearization<>(new LeaseRules(), each.getValue()).fault();
       if (fault != null) {
         faults.add(each.getKey() + ": " + fault);
@@ -60,6 +60,7 @@ public final class HistoryCheck {
     faults.addAll(ResendCheck.faults(mayCount));
     faults.addAll(SequenceCheck.faults(bySubject));
     faults.addAll(StepRules.faults(mayCount));
+    faults.addAll(SignalRules.faults(mayCount));
     faults.addAll(ChildCheck.faults(bySubject));
     long unanswered = mayCount.stream().filter(call -> call.action() == Action.CLAIM && call.answer() == Answer.UNKNOWN).count();
     if (lostClaims.get() > unanswered) {
@@ -113,7 +114,9 @@ public final class HistoryCheck {
       // The schema requires a token, so an upload without one is rejected before the server can report that its job was deleted.
       case APPEND_ARTIFACT -> call.wasAnswered() && (call.isOk() || call.token() != null);
       // The same applies to steps. findStep also returns invalid_argument if retention has deleted a child.
-      case SAVE_STEP, FIND_STEP -> call.wasAnswered() && !"invalid_argument".equals(call.told("code"));
+      case SAVE_STEP, FIND_STEP, WAIT -> call.wasAnswered() && !"invalid_argument".equals(call.told("code"));
+      // SignalRules checks the other rejections.
+      case SIGNAL -> call.isOk() || call.saysRemoved() || SignalRules.saysFinished(call);
       default -> true;
     };
   }

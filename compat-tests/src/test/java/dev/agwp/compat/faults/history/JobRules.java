@@ -70,11 +70,12 @@ public final class JobRules implements Rules<JobState> {
     return switch (call.action()) {
       case HEARTBEAT -> held ? Stream.of(call.isOk() ? before.until(call.toldMs("lease_expires_at")) : before).filter(JobState::isWithinDeadline)
           : Stream.empty();
-      case APPEND_LOG, APPEND_ARTIFACT, SAVE_STEP, FIND_STEP -> held ? Stream.of(before) : Stream.empty();
+      case APPEND_LOG, APPEND_ARTIFACT, SAVE_STEP, FIND_STEP, WAIT -> held ? Stream.of(before) : Stream.empty();
+      case SIGNAL -> live ? Stream.of(before) : Stream.empty();
       case RERUN -> before.hasEnded() ? Stream.of(before) : Stream.empty();
       case COMPLETE -> held ? Stream.of(before.succeeded(call)) : before.wasEndedBy(call) ? Stream.of(before) : Stream.empty();
       case FAIL -> held ? failed(before, call) : Stream.empty();
-      case RELEASE -> held ? Stream.of(before.queuedAgain(before.used() - 1, before.usedMax(), 0)) : Stream.empty();
+      case RELEASE -> held ? Stream.of(before.queuedAgain(before.used() - 1, before.usedMax(), SignalRules.sleepsUntilMs(call))) : Stream.empty();
       case CANCEL -> live ? Stream.of(before.ended(Phase.CANCELLED)) : before.is(Phase.CANCELLED) ? Stream.of(before) : Stream.empty();
       case RETRY -> before.is(Phase.DEAD) || before.is(Phase.CANCELLED)
           ? Stream.of(before.queuedAgain(before.used(), Math.max(before.usedMax(), before.used() + 1), 0)) : Stream.empty();

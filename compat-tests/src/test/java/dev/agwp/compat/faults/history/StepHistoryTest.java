@@ -1,5 +1,12 @@
 package dev.agwp.compat.faults.history;
 
+import static dev.agwp.compat.faults.history.HistoryFixtures.JOB;
+import static dev.agwp.compat.faults.history.HistoryFixtures.call;
+import static dev.agwp.compat.faults.history.HistoryFixtures.claim;
+import static dev.agwp.compat.faults.history.HistoryFixtures.faults;
+import static dev.agwp.compat.faults.history.HistoryFixtures.get;
+import static dev.agwp.compat.faults.history.HistoryFixtures.job;
+import static dev.agwp.compat.faults.history.HistoryFixtures.time;
 import static dev.agwp.compat.faults.history.StepRequest.CURSOR;
 import static dev.agwp.compat.faults.history.StepRequest.WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,15 +15,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.compat.faults.callers.Session;
 import dev.agwp.compat.faults.history.Call.Action;
 import dev.agwp.compat.faults.history.Call.Answer;
-import java.time.Instant;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks histories of a job with steps. The job has two attempts and is first claimed at 1,000. Times are in milliseconds; leases last 1 s. */
 final class StepHistoryTest {
-  private static final String JOB = "job";
   private static final StepRequest FIRST = new StepRequest(CURSOR, 1, "first");
   private static final StepRequest SAME_REVISION = new StepRequest(CURSOR, 1, "other");
   private static final StepRequest LOWER = new StepRequest(CURSOR, 0, "lower");
@@ -107,13 +110,6 @@ final class StepHistoryTest {
     assertThat(faults(wait, cancelled)).singleElement().asString().startsWith("a: GET");
   }
 
-  private static List<String> faults(Call... calls) {
-    History history = new History();
-    history.add(claim(1_000, 1));
-    Stream.of(calls).forEach(history::add);
-    return new HistoryCheck(history).faults();
-  }
-
   private static Call save(long at, StepRequest sent, StepRequest stored) {
     return call(JOB, Action.SAVE_STEP, at, 1, sent.describe(), Answer.OK, response(stored));
   }
@@ -140,10 +136,6 @@ final class StepHistoryTest {
     return response;
   }
 
-  private static Call claim(long at, long token) {
-    return call(JOB, Action.CLAIM, at, token, "", Answer.OK, job(JOB, "claimed", token).put("lease_expires_at", time(at + 1_000)));
-  }
-
   private static Call fail(String state) {
     return call(JOB, Action.FAIL, 1_600, 2, "", Answer.OK, job(JOB, state, 2));
   }
@@ -152,27 +144,10 @@ final class StepHistoryTest {
     return call("a", Action.CANCEL, at, 0, "", Answer.OK, child("a", "cancelled").put("finished_at", time(at)));
   }
 
-  private static Call get(ObjectNode job) {
-    return call(job.get("job_id").asText(), Action.GET, 9_000, 0, "", Answer.OK, job);
-  }
-
   /** The first child of {@link #FAN_OUT}. */
   private static ObjectNode child(String jobId, String state) {
     ObjectNode child = job(jobId, state, 0).put("parent_id", JOB);
     child.putArray("labels").add(FAN_OUT.childLabel(0));
     return child;
-  }
-
-  private static ObjectNode job(String jobId, String state, long attempts) {
-    return Session.body().put("job_id", jobId).put("queue", "q").put("state", state).put("attempts", attempts).put("max_attempts", 2);
-  }
-
-  private static Call call(String jobId, Action action, long at, long token, String said, Answer answer, ObjectNode response) {
-    long nanos = TimeUnit.MILLISECONDS.toNanos(at);
-    return new Call(jobId, action, "w", token, null, said, nanos, answer == Answer.UNKNOWN ? Call.NEVER : nanos, answer, response);
-  }
-
-  private static String time(long ms) {
-    return Instant.ofEpochMilli(ms).toString();
   }
 }

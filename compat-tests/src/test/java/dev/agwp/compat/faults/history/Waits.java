@@ -1,6 +1,7 @@
 package dev.agwp.compat.faults.history;
 
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.partitioningBy;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.agwp.compat.faults.history.Call.Action;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Rewrites a history so that the effects of waiting for children can be checked one job at a time. */
+/** Rewrites a history so that the effects of waiting for children, sleeps and signals can be checked one job at a time. */
 final class Waits {
   private Waits() {}
 
@@ -34,15 +35,26 @@ final class Waits {
     List<Call> rewritten = new ArrayList<>(calls.stream().filter(call -> !mayRelease(call)).toList());
     calls.stream().filter(Waits::mayRelease).collect(groupingBy(call -> call.subject() + " " + call.by() + " " + call.token())).values()
         .forEach(waits -> {
-          Call first = Collections.min(waits, Comparator.comparingLong(Call::endedNanos));
-          long beganNanos = waits.stream().mapToLong(Call::beganNanos).min().orElseThrow();
-          rewritten.add(first.since(beganNanos).of(first.subject(), Action.RELEASE, first.token(), first.told()));
+          Call first = merged(waits);
+          rewritten.add(first.of(first.subject(), Action.RELEASE, first.token(), first.told()));
         });
     return rewritten;
   }
 
+  /** Replaces the requests that send one value with one call. Only the request that stores a signal needs an unfinished job. */
+  static List<Call> withFirstSignals(List<Call> calls) {
+    Map<Boolean, List<Call>> sends = calls.stream().collect(partitioningBy(call -> call.action() == Action.SIGNAL && !call.isRefused()));
+    return Stream.concat(sends.get(false).stream(),
+        sends.get(true).stream().collect(groupingBy(call -> call.subject() + " " + call.said())).values().stream().map(Waits::merged)).toList();
+  }
+
+  /** Returns the call that ended first, as if it had begun with the earliest call. */
+  private static Call merged(List<Call> calls) {
+    return Collections.min(calls, Comparator.comparingLong(Call::endedNanos)).since(calls.stream().mapToLong(Call::beganNanos).min().orElseThrow());
+  }
+
   private static boolean mayRelease(Call call) {
-    return isWait(call) && (call.answer() == Answer.UNKNOWN || isWaiting(call));
+    return (isWait(call) || call.action() == Action.WAIT) && (call.answer() == Answer.UNKNOWN || isWaiting(call));
   }
 
   /** Adds a cancellation without a response for each child that the cancellation of a waiting ancestor may have cancelled. */
