@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -64,7 +65,7 @@ public final class JavaDriver {
   private void obey(JsonNode order) {
     switch (order.get("do").asText()) {
       case "start" -> start(order);
-      case "finish", "postpone", "burn", "step", "children", "step_beside_children" ->
+      case "finish", "postpone", "burn", "step", "children", "step_beside_children", "sleep", "wait_for_signal" ->
           runningOf(order).ifPresent(handler -> handler.orders().add(order));
       case "progress" -> runningOf(order)
           .ifPresent(handler -> handler.job().progress(order.get("percent").asInt(), order.path("message").asText(null)));
@@ -72,7 +73,7 @@ public final class JavaDriver {
       case "close" -> close().thenRun(() -> tell(event("closed")));
       case "clock" -> tell(event("clock").put("id", order.path("id").asInt()).put("now_ms", System.currentTimeMillis()));
       case "call" -> tell(Calls.answer(order).put("id", order.path("id").asInt()));
-      case "enqueue_sum", "enqueue_sample", "enqueue_named", "await_job", "await_result", "sign", "verify" ->
+      case "enqueue_sum", "enqueue_sample", "enqueue_named", "await_job", "await_result", "sign", "verify", "send_signal", "schedule_sum" ->
           tell(typedCommand(order).put("id", order.path("id").asInt()));
       case "serve" -> {
         JavaTypedJobs.serve(order, jobId -> tell(event("claimed").put("job_id", jobId)));
@@ -142,16 +143,26 @@ public final class JavaDriver {
   private Outcome handle(ClaimedJob job, JsonNode start) throws Exception {
     Running mine = new Running(job, new LinkedBlockingQueue<>());
     running.put(job.id(), mine);
-    tell(event("claimed").put("job_id", job.id()).put("attempts", job.attempts()).put("fencing_token", job.attempts()));
+    ObjectNode claimed = event("claimed").put("job_id", job.id()).put("attempts", job.attempts()).put("fencing_token", job.attempts());
+    if (Newer.call(job, "scheduledFor") instanceof Instant time) {
+      claimed.put("scheduled_for_ms", time.toEpochMilli());
+    }
+    tell(claimed);
     try {
       if (start.path("quick").asBoolean() && !Boolean.TRUE.equals(job.payload().get("hold"))) {
         return Outcome.passed(null);
       }
       JsonNode order = next(mine, start);
-      for (; List.of("burn", "step", "children", "step_beside_children").contains(order.get("do").asText()); order = next(mine, start)) {
-        if (order.get("do").asText().equals("burn")) {
-          burn(job, Path.of(order.get("until").asText()));
-        } else if (!JavaSteps.execute(job, order, this::tell)) {
+      for (; !List.of("finish", "postpone").contains(order.get("do").asText()); order = next(mine, start)) {
+        boolean continues = switch (order.get("do").asText()) {
+          case "burn" -> {
+            burn(job, Path.of(order.get("until").asText()));
+            yield true;
+          }
+          case "sleep", "wait_for_signal" -> JavaWaits.execute(job, order, this::tell);
+          default -> JavaSteps.execute(job, order, this::tell);
+        };
+        if (!continues) {
           return Outcome.passed(null);
         }
       }

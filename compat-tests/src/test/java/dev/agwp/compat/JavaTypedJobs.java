@@ -22,6 +22,8 @@ import dev.agwp.sdk.Outcome;
 import dev.agwp.sdk.Worker;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
+import dev.agwp.sdk.model.Schedule;
+import dev.agwp.sdk.model.Signal;
 import io.opentelemetry.api.trace.Span;
 import java.io.IOException;
 import java.net.URI;
@@ -55,6 +57,8 @@ final class JavaTypedJobs {
       case "enqueue_sum" -> enqueueSum(order, body);
       case "enqueue_sample" -> enqueueSample(order, body);
       case "enqueue_named" -> body.put("job_id", enqueueNamed(order).getJobId());
+      case "send_signal" -> body.put("job_id", sendSignal(order).getJobId());
+      case "schedule_sum" -> body.put("schedule", scheduleSum(order).getSchedule());
       case "await_result" -> awaitResult(order, body);
       case "await_job" -> body.put("state", awaitJob(order).getState());
       case "sign" -> body.put("envelope", new String(DsseEnvelope.sign(bytes(order, "statement"), SigningKey.ofPem(key)).toJson(), UTF_8));
@@ -167,6 +171,22 @@ final class JavaTypedJobs {
   private static Job enqueueNamed(JsonNode order) {
     try (AgwpClient client = client(order)) {
       return client.enqueue(namedType(order), new Sum(order.get("a").asLong(), order.get("b").asLong()));
+    }
+  }
+
+  private static Signal sendSignal(JsonNode order) {
+    String name = order.get("name").asText();
+    Quotient value = new Quotient(order.get("quotient").asLong(), order.get("remainder").asLong());
+    try (AgwpClient client = client(order)) {
+      return order.has("job_id") ? client.signal(order.get("job_id").asText(), name, value)
+          : client.signalByKey(order.get("queue").asText(), order.get("unique_key").asText(), name, value);
+    }
+  }
+
+  private static Schedule scheduleSum(JsonNode order) {
+    Sum sum = new Sum(order.get("a").asLong(), order.get("b").asLong());
+    try (AgwpClient client = client(order)) {
+      return client.updateSchedule(order.get("schedule").asText(), sumType(order.get("queue").asText()).schedule(order.get("cron").asText(), sum));
     }
   }
 

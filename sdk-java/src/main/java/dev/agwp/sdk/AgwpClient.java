@@ -1,6 +1,7 @@
 package dev.agwp.sdk;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.agwp.sdk.internal.AwaitedResult;
 import dev.agwp.sdk.model.ClaimJobRequest;
 import dev.agwp.sdk.model.CompleteJobsRequest;
 import dev.agwp.sdk.model.EnqueueJobRequest;
@@ -12,6 +13,7 @@ import dev.agwp.sdk.model.JobCompletion;
 import dev.agwp.sdk.model.JobFailure;
 import dev.agwp.sdk.model.JobHeartbeat;
 import dev.agwp.sdk.model.JobResult;
+import dev.agwp.sdk.model.Signal;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.net.URI;
@@ -230,13 +232,30 @@ public class AgwpClient extends Operations implements AutoCloseable {
   }
 
   /**
-   * Waits as {@link #awaitJob} does, and returns the job's result as the declared type. Returns null if the job has passed without a result.
+   * Sends a signal for {@link ClaimedJob#waitForSignal} to an unfinished job. A signal that arrives before the job waits is kept.
+   *
+   * @param value converted like a result, with up to 64 KiB of JSON; null for a signal without a value
+   * @throws IllegalArgumentException if the value cannot be written as JSON
+   * @throws AgwpException if the job has finished, its wait has timed out, or it has a signal of this name with another value
+   */
+  public Signal signal(String jobId, String name, @Nullable Object value) {
+    return signalJob(JobCodec.DEFAULT.signal(name, value).jobId(jobId));
+  }
+
+  /** Like {@link #signal}, for the queue's unfinished job that has this unique key. */
+  public Signal signalByKey(String queue, String uniqueKey, String name, @Nullable Object value) {
+    return signalJob(JobCodec.DEFAULT.signal(name, value).queue(queue).uniqueKey(uniqueKey));
+  }
+
+  /**
+   * Waits as {@link #awaitJob} does, and returns the job's result as the declared type. Returns null if the job has passed without a result. If a
+   * later job has replaced the job ({@code sequence_mode} {@code replace}), waits for that job instead, within the same timeout.
    *
    * @throws JobResultException if the timeout has passed, the job has not passed, or the job has another type or a result that does not decode
    * @throws AgwpException as {@link #awaitJob} does
    */
   public <R extends @Nullable Object> R awaitResult(JobTypeWithResult<?, R> type, String jobId, Duration timeout) {
-    return type.resultOf(awaitJob(jobId, timeout));
+    return type.resultOf(AwaitedResult.awaitLatest(jobId, type.jobType().name(), timeout, this::awaitJob));
   }
 
   /**

@@ -44,7 +44,7 @@ final class Claim {
   private Future<?> next;
   private Integer percent;
   private String message;
-  /** The number of calls in flight that may release this claim to wait for children. */
+  /** The number of calls in flight that may release this claim to wait. */
   private int waitCalls;
   /** Why the server rejected another call meanwhile. */
   private @Nullable String deferredLoss;
@@ -104,7 +104,7 @@ final class Claim {
     waitCalls++;
   }
 
-  /** @param released whether the server has released the claim to wait for the job's children */
+  /** @param released whether the server has released the claim to wait */
   void endWait(boolean released) {
     String why;
     synchronized (this) {
@@ -120,7 +120,7 @@ final class Claim {
     }
   }
 
-  /** Whether the claim was released to wait for the job's children, so that nothing is reported. */
+  /** Whether the claim was released to wait for children, a time or a signal, so that nothing is reported. */
   synchronized boolean isWaiting() {
     return state == State.WAITING;
   }

@@ -9,6 +9,8 @@ import dev.agwp.sdk.nullness.Nullable;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -58,6 +60,11 @@ public final class ClaimedJob {
   /** What to do; never null. */
   public Map<String, @Nullable Object> payload() {
     return job.getPayload() == null ? Map.of() : job.getPayload();
+  }
+
+  /** The time for which a schedule enqueued the job, which retries keep. Null if no schedule enqueued the job. */
+  public @Nullable Instant scheduledFor() {
+    return job.getScheduledFor() == null ? null : job.getScheduledFor().toInstant();
   }
 
   /** Which claim of the job this is, counted from 1. */
@@ -158,6 +165,57 @@ public final class ClaimedJob {
    */
   public List<Job> children(String name, List<EnqueueJobRequest> jobs) {
     return steps.children(name, jobs, steps.running().onThisThread());
+  }
+
+  /**
+   * Sleeps without occupying a worker. The first call saves the wake time. Until that time, this call releases the claim and throws, as
+   * {@link #children} does, and the handler later runs again from its start. Names, retries and errors are as for a step.
+   *
+   * @param duration rounded up to milliseconds, at most 3,650 days; a negative duration counts as zero
+   * @throws InvalidStepException if the duration is too long, or the job has another kind of step with this name; the job becomes dead
+   * @throws WaitingException if the wake time has not come; let it propagate
+   */
+  public void sleep(String name, Duration duration) {
+    steps.sleep(name, duration, steps.running().onThisThread());
+  }
+
+  /** Like {@link #sleep}, until a time. A time in the past returns immediately. */
+  public void sleepUntil(String name, Instant time) {
+    steps.sleepUntil(name, time, steps.running().onThisThread());
+  }
+
+  /**
+   * Returns the value of the signal with this name, which {@link AgwpClient#signal} sends. Until the signal arrives or the timeout passes, this call
+   * behaves like {@link #sleep}. Every attempt sees the same value, or the same timeout.
+   *
+   * @param type the class of the value, which is converted like a result
+   * @throws SignalTimeoutException if the timeout passed first; if the handler does not catch it, the job becomes dead
+   * @throws InvalidSignalException if the value does not fit the type; if the handler does not catch it, the job becomes dead
+   * @throws WaitingException if the wait has not ended; let it propagate
+   */
+  public <T> T waitForSignal(String name, Duration timeout, Class<T> type) {
+    return typedSignal(name, timeout, ValueType.of(type));
+  }
+
+  /** Like {@link #waitForSignal(String, Duration, Class)}, for a generic type such as {@code new TypeReference<List<String>>() {}}. */
+  public <T> T waitForSignal(String name, Duration timeout, TypeReference<T> type) {
+    return typedSignal(name, timeout, ValueType.of(type));
+  }
+
+  /** Like {@link #waitForSignal(String, Duration, Class)}, for a signal whose value does not matter, such as an approval. */
+  public void waitForSignal(String name, Duration timeout) {
+    steps.waitForReceived(name, timeout, steps.running().onThisThread(), value -> value);
+  }
+
+  @SuppressWarnings("unchecked") // The value is decoded as T.
+  private <T> T typedSignal(String name, Duration timeout, ValueType type) {
+    return (T) steps.<Object>waitForReceived(name, timeout, steps.running().onThisThread(), json -> {
+      Object value = codec.unwrap("signal", json, type);
+      if (value == null) {
+        throw new IllegalArgumentException("signal.value is null");
+      }
+      return value;
+    });
   }
 
   JobSteps steps() {

@@ -4,7 +4,7 @@ import dev.agwp.sdk.nullness.NullMarked;
 
 /**
  * A step cannot be saved or replayed, and a retry would not help. The job becomes dead even if the handler catches this exception, and the attempt's
- * later {@link ClaimedJob#step} and {@link ClaimedJob#children} calls throw it again.
+ * later steps, children, sleeps and waits throw it again.
  */
 @NullMarked
 public final class InvalidStepException extends IllegalStateException {

@@ -7,10 +7,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
+import dev.agwp.sdk.internal.AwaitedResult;
 import dev.agwp.sdk.internal.DecodingRules;
 import dev.agwp.sdk.internal.PlainDecimals;
 import dev.agwp.sdk.internal.RequiredFields;
 import dev.agwp.sdk.internal.ValueType;
+import dev.agwp.sdk.model.SignalJobRequest;
 import dev.agwp.sdk.nullness.Nullable;
 import java.io.IOException;
 import java.util.Collection;
@@ -90,7 +92,24 @@ final class JobCodec {
   /** Returns an object as it is, and any other value as the field {@code value}. Returns null for null. */
   @Nullable
   Map<String, @Nullable Object> result(@Nullable Object value) {
-    Object json = encode("result", value);
+    return wrap("result", value);
+  }
+
+  /** Returns a request without a target, whose value has the form of a {@link #result}. */
+  SignalJobRequest signal(String name, @Nullable Object value) {
+    return new SignalJobRequest().name(name).value(wrap("signal", value));
+  }
+
+  /** Decodes a result or a signal's value, and calls it {@code root} in errors. Throws as {@link #decode(Map, Class)} does. */
+  @Nullable
+  Object unwrap(String root, @Nullable Map<String, @Nullable Object> stored, ValueType type) {
+    boolean nullable = !(type.type() instanceof Class<?> raw && raw.isPrimitive());
+    return AwaitedResult.decode(stored, nullable, (json, wrapped) -> decode(wrapped ? root + ".value" : root, json, wrapped, type),
+        value -> encode(root, value));
+  }
+
+  private @Nullable Map<String, @Nullable Object> wrap(String root, @Nullable Object value) {
+    Object json = encode(root, value);
     if (json instanceof Map<?, ?> object) {
       return withStringKeys(object);
     }

@@ -3,8 +3,13 @@ package dev.agwp.sdk;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.model.Step;
+import dev.agwp.sdk.model.WaitInStepRequest;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +18,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -22,6 +29,10 @@ import java.util.regex.Pattern;
  */
 @NullMarked
 public final class JobSteps {
+  static final String RECEIVED = "received";
+  static final String TIMED_OUT = "timed_out";
+
+  private static final Duration WAIT_MAX = Duration.ofDays(3650);
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._:/@-]{1,128}");
   private static final int CHILDREN_MAX = 1000;
   private static final int BAD_REQUEST = 400;
@@ -44,12 +55,12 @@ public final class JobSteps {
     return job.steps();
   }
 
-  /** Adds a check that each step and children call of this attempt runs first, on the caller's thread. Its exception propagates to the caller. */
+  /** Adds a check that each step, children call, sleep and wait of this attempt runs first, on the caller's thread. Its exception propagates. */
   public void beforeEach(Runnable precondition) {
     preconditions.add(precondition);
   }
 
-  /** Reserves the name and marks the step as running, until {@link #end}. Blocks while a children call may be releasing the claim. */
+  /** Reserves the name and marks the step as running, until {@link #end}. Blocks while another call may be releasing the claim. */
   public void begin(String name) {
     reserve(name);
     boolean begun = false;
@@ -122,8 +133,12 @@ public final class JobSteps {
     ServerLimits.stepViolation(value).ifPresent(violation -> {
       throw notSaved(name, violation);
     });
+    return valueOf(saving(name, () -> store.save(name, value)));
+  }
+
+  private Step saving(String name, Supplier<Step> call) {
     try {
-      return valueOf(store.save(name, value));
+      return call.get();
     } catch (AgwpException rejected) {
       throw rejected.status() == BAD_REQUEST || rejected.status() == TOO_LARGE ? notSaved(name, rejected.getMessage()) : rejected;
     }
@@ -142,16 +157,78 @@ public final class JobSteps {
     if (jobs.size() > CHILDREN_MAX) {
       throw new IllegalArgumentException("a step can have at most " + CHILDREN_MAX + " children, got " + jobs.size());
     }
+    return releasing(name, enclosingSteps, () -> ChildMatching.inRequestOrder(name, jobs,
+        store.children(name, jobs).orElseThrow(() -> invalid("step " + name + " was saved with a value or a wake time, not with children"))));
+  }
+
+  /** Like {@link ClaimedJob#sleep}, with the enclosing steps of {@link #children}. */
+  public void sleep(String name, Duration duration, Collection<String> enclosingSteps) {
+    releasing(name, enclosingSteps, () -> waitIn(waitRequest(name, duration)));
+  }
+
+  /** Like {@link ClaimedJob#sleepUntil}, with the enclosing steps of {@link #children}. */
+  public void sleepUntil(String name, Instant time, Collection<String> enclosingSteps) {
+    // Every past time has the same effect, and the server accepts only a range of years.
+    OffsetDateTime until = (time.isBefore(Instant.EPOCH) ? Instant.EPOCH : time).atOffset(ZoneOffset.UTC);
+    releasing(name, enclosingSteps, () -> waitIn(new WaitInStepRequest().name(name).until(until)));
+  }
+
+  /**
+   * Like {@link ClaimedJob#waitForSignal}, with the enclosing steps of {@link #children}.
+   *
+   * @param decoder converts the signal's JSON object, which has exact decimals, or throws an IllegalArgumentException that omits the value
+   */
+  public <T extends @Nullable Object> T waitForSignal(String name, Duration timeout, Collection<String> enclosingSteps,
+      Function<Map<String, @Nullable Object>, T> decoder) {
+    return waitForReceived(name, timeout, enclosingSteps, value -> decoder.apply(withExactDecimals(value)));
+  }
+
+  /** Like {@link #waitForSignal}, with decimals as the client reads them in a payload. */
+  <T extends @Nullable Object> T waitForReceived(String name, Duration timeout, Collection<String> enclosingSteps,
+      Function<Map<String, @Nullable Object>, T> decoder) {
+    // The name stays in use after a timeout, so that a loop cannot replay the timeout forever.
+    Step step = releasing(name, enclosingSteps, () -> waitIn(waitRequest(name, timeout).signal(true)));
+    if (TIMED_OUT.equals(step.getSignal())) {
+      throw new SignalTimeoutException(name);
+    }
+    if (!RECEIVED.equals(step.getSignal())) {
+      throw new IllegalStateException("the wait for signal " + name + " ended in the unknown state " + step.getSignal() + "; upgrade the SDK");
+    }
+    Map<String, @Nullable Object> value = step.getValue();
+    try {
+      return decoder.apply(value == null ? Map.of() : value);
+    } catch (IllegalArgumentException mismatch) {
+      throw new InvalidSignalException("signal " + name + " does not fit its type: " + mismatch.getMessage());
+    }
+  }
+
+  private WaitInStepRequest waitRequest(String name, Duration duration) {
+    if (duration.compareTo(WAIT_MAX) > 0) {
+      throw notSaved(name, "a wait can last at most " + WAIT_MAX.toDays() + " days");
+    }
+    long roundedUp = duration.isNegative() ? 0 : duration.plusMillis(1).minusNanos(1).toMillis();
+    return new WaitInStepRequest().name(name).durationMilliseconds(roundedUp);
+  }
+
+  private Step waitIn(WaitInStepRequest request) {
+    Step step = saving(request.getName(), () -> store.waitIn(request));
+    if (step.getWakeAt() == null || (step.getSignal() != null) != Boolean.TRUE.equals(request.getSignal())) {
+      throw notSaved(request.getName(), "the name is that of another kind of step");
+    }
+    return step;
+  }
+
+  /** Reserves the name, waits for the other running steps, and makes a call that may release the claim. */
+  private <T> T releasing(String name, Collection<String> enclosingSteps, Supplier<T> call) {
     reserve(name);
     boolean returned = false;
     try {
-      List<Job> stored = running.release(enclosingSteps, () -> {
+      T result = running.release(enclosingSteps, () -> {
         throwFatalError();
-        return store.children(name, jobs);
-      }).orElseThrow(() -> invalid("step " + name + " was saved with a value, not with children"));
-      List<Job> children = ChildMatching.inRequestOrder(name, jobs, stored);
+        return call.get();
+      });
       returned = true;
-      return children;
+      return result;
     } catch (InvalidStepException fatal) {
       throw recordFatal(fatal);
     } finally {
@@ -190,6 +267,9 @@ public final class JobSteps {
   }
 
   private Map<String, @Nullable Object> valueOf(Step step) {
+    if (step.getWakeAt() != null) {
+      throw invalid("step " + step.getName() + " was saved as a sleep or a wait for a signal, not with a value");
+    }
     if (step.getWait()) {
       throw invalid("step " + step.getName() + " was saved with children, not with a value");
     }

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agwp.sdk.internal.RoundTrip;
 import dev.agwp.sdk.internal.ValueType;
 import dev.agwp.sdk.model.EnqueueJobRequest;
+import dev.agwp.sdk.model.SignalJobRequest;
+import dev.agwp.sdk.model.UpdateScheduleRequest;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.util.Map;
@@ -76,7 +78,7 @@ public final class JobType<P> {
     return new JobType<>(queue, name, payloadType, defaults.andThen(moreDefaults), codec, roundTrip);
   }
 
-  /** Returns a copy that converts payloads, results and step values with this mapper. Its settings replace the rules of the class comment. */
+  /** Returns a copy that converts payloads, results, steps and signals with this mapper. Its settings replace the rules of the class comment. */
   public JobType<P> withMapper(ObjectMapper mapper) {
     return new JobType<>(queue, name, payloadType, defaults, new JobCodec(mapper), roundTrip);
   }
@@ -116,6 +118,24 @@ public final class JobType<P> {
     Map<String, @Nullable Object> json = codec.payload(payload);
     roundTrip.check(payload, () -> codec.decode(json, payloadType));
     return apply(defaults, new EnqueueJobRequest().type(name)).queue(queue).payload(json);
+  }
+
+  /**
+   * Returns a request for {@code updateSchedule}, whose job is that of {@link #request}. It omits the defaults that cannot apply to every run:
+   * {@code run_at}, {@code delay_seconds}, {@code max_delay_seconds}, {@code start_by}, {@code request_id}, {@code sequence_version}, {@code name}
+   * and {@code after}.
+   */
+  public UpdateScheduleRequest schedule(String cron, P payload) {
+    return new UpdateScheduleRequest().cron(cron).job(request(payload).runAt(null).delaySeconds(null).maxDelaySeconds(null).startBy(null)
+        .requestId(null).sequenceVersion(null).name(null).after(null));
+  }
+
+  /**
+   * Returns a request for {@code signalJob} whose value is converted with this type's {@link #withMapper mapper}. Set its {@code jobId}, or its
+   * {@code queue} and {@code uniqueKey}. Without a mapper of your own, {@link AgwpClient#signal} is shorter.
+   */
+  public SignalJobRequest signal(String signalName, @Nullable Object value) {
+    return codec.signal(signalName, value);
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.agwp.sdk.internal.RoundTrip;
 import dev.agwp.sdk.internal.ValueType;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
+import dev.agwp.sdk.model.UpdateScheduleRequest;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.util.Map;
@@ -37,6 +38,11 @@ public final class JobTypeWithResult<P, R extends @Nullable Object> {
   /** See {@link JobType#request}. */
   public EnqueueJobRequest request(P payload) {
     return jobType.request(payload);
+  }
+
+  /** See {@link JobType#schedule}. */
+  public UpdateScheduleRequest schedule(String cron, P payload) {
+    return jobType.schedule(cron, payload);
   }
 
   /** See {@link JobType#outboxJson(Object)}. */
@@ -80,9 +86,6 @@ public final class JobTypeWithResult<P, R extends @Nullable Object> {
   /** @throws IllegalArgumentException if the stored result is not of the declared type */
   @Nullable
   Object decode(@Nullable Map<String, @Nullable Object> stored) {
-    JobCodec codec = jobType.codec();
-    boolean nullable = !(resultType.type() instanceof Class<?> type && type.isPrimitive());
-    return AwaitedResult.decode(stored, nullable,
-        (json, wrapped) -> codec.decode(wrapped ? "result.value" : "result", json, wrapped, resultType), value -> codec.encode("result", value));
+    return jobType.codec().unwrap("result", stored, resultType);
   }
 }

@@ -3,11 +3,17 @@ package dev.agwp.sdk;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.model.JobError;
+import dev.agwp.sdk.model.SignalJobRequest;
 import dev.agwp.sdk.model.Step;
+import dev.agwp.sdk.model.WaitInStepRequest;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +26,8 @@ final class MemorySteps implements StepStore {
   private final String jobId;
   private final Map<String, Step> steps = new HashMap<>();
   private final Map<String, List<Job>> children = new HashMap<>();
+  private final Map<String, Map<String, @Nullable Object>> signals = new HashMap<>();
+  private final List<TestJob.Sleep> sleeps = new ArrayList<>();
   private @Nullable JobHandler childHandler;
 
   MemorySteps(String jobId) {
@@ -28,6 +36,18 @@ final class MemorySteps implements StepStore {
 
   synchronized void runChildrenWith(JobHandler handler) {
     childHandler = handler;
+  }
+
+  synchronized void supply(SignalJobRequest signal) {
+    Map<String, @Nullable Object> value = signal.getValue() == null ? Map.of() : signal.getValue();
+    ServerLimits.stepViolation(value).ifPresent(violation -> {
+      throw new IllegalArgumentException(violation);
+    });
+    signals.put(signal.getName(), value);
+  }
+
+  synchronized List<TestJob.Sleep> sleeps() {
+    return List.copyOf(sleeps);
   }
 
   @Override
@@ -47,6 +67,20 @@ final class MemorySteps implements StepStore {
       steps.put(name, new Step().name(name).wait(true));
     }
     return Optional.ofNullable(children.get(name));
+  }
+
+  @Override
+  public synchronized Step waitIn(WaitInStepRequest request) {
+    return steps.computeIfAbsent(request.getName(), name -> {
+      Step step = new Step().name(name).wait(false).wakeAt(OffsetDateTime.now(ZoneOffset.UTC));
+      if (Boolean.TRUE.equals(request.getSignal())) {
+        return throughJson(step.signal(signals.containsKey(name) ? JobSteps.RECEIVED : JobSteps.TIMED_OUT).value(signals.get(name)), Step.class);
+      }
+      Long millis = request.getDurationMilliseconds();
+      OffsetDateTime until = request.getUntil();
+      sleeps.add(new TestJob.Sleep(name, millis == null ? null : Duration.ofMillis(millis), until == null ? null : until.toInstant()));
+      return step;
+    });
   }
 
   private Job run(EnqueueJobRequest request) {

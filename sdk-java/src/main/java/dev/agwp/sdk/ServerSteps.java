@@ -10,6 +10,7 @@ import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.model.SaveStepRequest;
 import dev.agwp.sdk.model.SaveStepResponse;
 import dev.agwp.sdk.model.Step;
+import dev.agwp.sdk.model.WaitInStepRequest;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.function.Supplier;
 /** The steps of a claimed job on the server. Every call is idempotent, and is retried for as long as the claim lasts. */
 @NullMarked
 final class ServerSteps implements StepStore {
+  private static final int BAD_REQUEST = 400;
   private static final int NOT_FOUND = 404;
   private static final long FIRST_BACKOFF_MS = 100;
   private static final long BACKOFF_MS_MAX = 5_000;
@@ -30,6 +32,8 @@ final class ServerSteps implements StepStore {
   private final AgwpClient client;
   private final Claim claim;
   private final String jobId;
+  /** The step that released the claim. */
+  private volatile @Nullable Step waitingStep;
 
   ServerSteps(AgwpClient client, Claim claim) {
     this.client = client.strict();
@@ -49,22 +53,18 @@ final class ServerSteps implements StepStore {
 
   @Override
   public Optional<List<Job>> children(String name, List<EnqueueJobRequest> jobs) {
-    // The server rejects log uploads once the claim is released.
-    claim.log().uploadPending();
-    boolean released = false;
-    claim.beginWait();
     try {
-      released = whileHeld(() -> client.withTriesMax(1).saveStep(jobId, saveRequest(name).jobs(jobs).wait(true))).getWaiting();
-    } catch (IgnoredFieldsException applied) {
-      released = applied.result() instanceof SaveStepResponse saved && saved.getWaiting();
-      throw applied;
-    } finally {
-      claim.endWait(released);
+      release(() -> client.withTriesMax(1).saveStep(jobId, saveRequest(name).jobs(jobs).wait(true)));
+    } catch (AgwpException rejected) {
+      Step stored = rejected.status() == BAD_REQUEST ? find(name) : null;
+      if (stored != null && stored.getWakeAt() != null) {
+        return Optional.empty();
+      }
+      throw rejected;
     }
     List<Job> children = new ArrayList<>();
     String pageToken = null;
     do {
-      // Throws WaitingForChildrenException if the claim has just been released.
       FindStepResponse page = findPage(name, pageToken);
       if (page.getStep() != null && !page.getStep().getWait()) {
         return Optional.empty();
@@ -73,6 +73,43 @@ final class ServerSteps implements StepStore {
       pageToken = page.getNextPageToken();
     } while (pageToken != null);
     return Optional.of(children);
+  }
+
+  @Override
+  public Step waitIn(WaitInStepRequest request) {
+    return release(() -> client.withTriesMax(1).waitInStep(jobId, request.worker(claim.label()).fencingToken(claim.fencingToken())));
+  }
+
+  /** Makes a call that may release the claim. Throws a {@link WaitingException} if it has, and otherwise returns the stored step. */
+  private Step release(Supplier<SaveStepResponse> call) {
+    // The server rejects log uploads once the claim is released.
+    claim.log().uploadPending();
+    SaveStepResponse response = null;
+    claim.beginWait();
+    try {
+      response = whileHeld(call);
+    } catch (IgnoredFieldsException applied) {
+      response = applied.result() instanceof SaveStepResponse saved ? saved : null;
+      throw applied;
+    } finally {
+      boolean released = false;
+      if (response != null && response.getWaiting()) {
+        released = true;
+        waitingStep = response.getStep();
+      }
+      claim.endWait(released);
+    }
+    if (response.getWaiting()) {
+      requireHeld();
+      throw waiting();
+    }
+    return response.getStep();
+  }
+
+  private WaitingException waiting() {
+    Step step = waitingStep;
+    return step == null || step.getWakeAt() == null ? new WaitingForChildrenException(jobId)
+        : new WaitingException("job " + jobId + " is waiting in step " + step.getName() + "; the handler runs again when the wait has ended");
   }
 
   private SaveStepRequest saveRequest(String name) {
@@ -106,7 +143,7 @@ final class ServerSteps implements StepStore {
 
   private void requireHeld() {
     if (claim.isWaiting()) {
-      throw new WaitingForChildrenException(jobId);
+      throw waiting();
     }
     if (claim.isLost()) {
       throw new LostClaimException(

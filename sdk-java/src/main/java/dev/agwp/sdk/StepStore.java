@@ -3,6 +3,7 @@ package dev.agwp.sdk;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.model.Step;
+import dev.agwp.sdk.model.WaitInStepRequest;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.util.List;
@@ -19,6 +20,9 @@ interface StepStore {
   /** Returns the stored step. */
   Step save(String name, Map<String, @Nullable Object> value);
 
-  /** Enqueues the children once, and returns them in stored order if all have finished. Returns nothing if the step was saved with a value. */
+  /** Enqueues the children once, and returns them in stored order if all have finished. Returns nothing for another kind of step. */
   Optional<List<Job>> children(String name, List<EnqueueJobRequest> jobs);
+
+  /** Saves a sleep or a wait for a signal once, and returns the step if the wait has ended. The request has no worker or fencing token yet. */
+  Step waitIn(WaitInStepRequest request);
 }

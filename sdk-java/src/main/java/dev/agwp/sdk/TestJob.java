@@ -4,13 +4,17 @@ import dev.agwp.sdk.internal.DecodingRules;
 import dev.agwp.sdk.model.EnqueueJobRequest;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.model.SequenceMode;
+import dev.agwp.sdk.model.SignalJobRequest;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.nullness.Nullable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +31,14 @@ public final class TestJob {
   private final MemorySteps steps;
   /** Null leaves the choice to the job type. */
   private @Nullable Boolean strict;
+
+  /**
+   * A sleep that the test job has skipped.
+   *
+   * @param duration the argument of {@link ClaimedJob#sleep}, rounded up to milliseconds, or null
+   * @param until the argument of {@link ClaimedJob#sleepUntil}, or null
+   */
+  public record Sleep(String name, @Nullable Duration duration, @Nullable Instant until) {}
 
   private TestJob(Job job, MemorySteps steps) {
     this.steps = steps;
@@ -81,6 +93,32 @@ public final class TestJob {
   public TestJob withChildren(JobHandler handler) {
     steps.runChildrenWith(handler);
     return this;
+  }
+
+  /**
+   * Supplies a signal, as {@link AgwpClient#signal} sends it. A wait for a signal that is not supplied times out immediately. Returns this job.
+   *
+   * @throws IllegalArgumentException if the server would reject the value
+   */
+  public TestJob withSignal(String name, @Nullable Object value) {
+    return withSignal(JobCodec.DEFAULT.signal(name, value));
+  }
+
+  /** Like {@link #withSignal(String, Object)}, for the name and the value of a request, such as one from {@link JobType#signal}. */
+  public TestJob withSignal(SignalJobRequest signal) {
+    steps.supply(signal);
+    return this;
+  }
+
+  /** Sets {@link ClaimedJob#scheduledFor}. Returns this job. */
+  public TestJob scheduledFor(Instant time) {
+    claimed.job().scheduledFor(time.atOffset(ZoneOffset.UTC));
+    return this;
+  }
+
+  /** The sleeps of all attempts, in order and each once. A test job skips every sleep. */
+  public List<Sleep> sleeps() {
+    return steps.sleeps();
   }
 
   /** Returns the next claim of this job, which has an empty log and finds the steps and children of the earlier claims. */

@@ -7,10 +7,10 @@ import dev.agwp.sdk.nullness.NullMarked;
  * even if the handler catches it.
  */
 @NullMarked
-public final class WaitingForChildrenException extends RuntimeException {
+public final class WaitingForChildrenException extends WaitingException {
   private static final long serialVersionUID = 1;
 
   WaitingForChildrenException(String jobId) {
-    super("job " + jobId + " is waiting for its children; the handler runs again when they have finished", null, true, false);
+    super("job " + jobId + " is waiting for its children; the handler runs again when they have finished");
   }
 }

@@ -12,7 +12,7 @@ public interface WorkerListener {
   /** The server has taken the outcome: the handler's, or the failure that was reported because it refused that. */
   default void reported(Job job, Outcome outcome) {}
 
-  /** The claim went back unused, since the worker drains, the handler postponed the job, or the job waits for its children. */
+  /** The claim went back unused, since the worker drains, the handler postponed the job, or the job sleeps or waits. */
   default void released(Job job) {}
 
   /** The claim was lost or the job timed out, so the handler was stopped and nothing is reported. @param why in words */

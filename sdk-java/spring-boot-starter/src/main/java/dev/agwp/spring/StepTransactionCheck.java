@@ -15,7 +15,7 @@ import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Rejects {@code step} and {@code children} inside a transaction, because a rollback would undo the step's work but not the saved step. */
+/** Rejects steps, children, sleeps and waits inside a transaction, because a rollback would undo the step's work but not the saved step. */
 final class StepTransactionCheck implements JobMiddleware, PriorityOrdered {
   @Override
   public Outcome run(ClaimedJob job, JobHandler next) throws Exception {
@@ -35,9 +35,10 @@ final class StepTransactionCheck implements JobMiddleware, PriorityOrdered {
 
   private static void requireNoTransaction() {
     if (TransactionSynchronizationManager.isActualTransactionActive()) {
-      throw new IllegalTransactionStateException("step and children cannot run inside a transaction, because a rollback would not undo the saved "
-          + "step. Remove @Transactional from the handler, and open the transaction inside the step: call a @Transactional method of another bean, "
-          + "or use a TransactionTemplate, as in job.step(name, () -> transaction.executeWithoutResult(status -> ...))");
+      throw new IllegalTransactionStateException("step and children cannot run inside a transaction, nor can sleep and waitForSignal, because a "
+          + "rollback would not undo the saved step. Remove @Transactional from the handler, and open the transaction inside the step: call a "
+          + "@Transactional method of another bean, or use a TransactionTemplate, as in "
+          + "job.step(name, () -> transaction.executeWithoutResult(status -> ...))");
     }
   }
 

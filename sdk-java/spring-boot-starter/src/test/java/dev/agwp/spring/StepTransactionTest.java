@@ -17,6 +17,7 @@ import dev.agwp.testing.CiTier;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
@@ -108,6 +109,28 @@ final class StepTransactionTest {
         job.children("ship", order.parcels().stream().map(SHIP::request).toList());
       }
     }
+  }
+
+  record Waits(TransactionTemplate transaction) {
+    @AgwpHandler
+    public void fulfil(Order order, ClaimedJob job) {
+      Runnable wait = switch (order.id()) {
+        case 1 -> () -> job.sleep("wait", Duration.ZERO);
+        case 2 -> () -> job.sleepUntil("wait", Instant.EPOCH);
+        default -> () -> job.waitForSignal("wait", Duration.ofMillis(100));
+      };
+      assertThatThrownBy(() -> transaction.executeWithoutResult(status -> wait.run())).hasMessageStartingWith(REJECTED);
+      wait.run();
+    }
+  }
+
+  @Test
+  void sleeps_and_signal_waits_run_only_outside_a_transaction() {
+    runner.withBean(Waits.class).run(context -> {
+      assertThat(finish(FULFIL.request(new Order(1, List.of()))).getOutcome()).isEqualTo("passed");
+      assertThat(finish(FULFIL.request(new Order(2, List.of()))).getOutcome()).isEqualTo("passed");
+      assertThat(finish(FULFIL.request(new Order(3, List.of()))).getLastError().getReason()).isEqualTo("signal_timeout");
+    });
   }
 
   @Test

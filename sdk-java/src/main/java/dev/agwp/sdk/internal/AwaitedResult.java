@@ -5,9 +5,12 @@ import dev.agwp.sdk.JobState;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.model.JobError;
 import dev.agwp.sdk.model.JobOutcome;
+import dev.agwp.sdk.model.SequenceMode;
 import dev.agwp.sdk.nullness.Nullable;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** The rules for reading the typed result of a job. Public only for the Kotlin SDK. */
@@ -15,6 +18,29 @@ public final class AwaitedResult {
   private static final String VALUE = "value";
 
   private AwaitedResult() {}
+
+  /**
+   * Waits for a job, or for the last of the jobs that have replaced it, within one timeout. Stops at a job that does not have this type.
+   *
+   * @param awaitJob waits until a job has finished, for at most the whole seconds of a duration
+   */
+  public static Job awaitLatest(String jobId, @Nullable String type, Duration timeout, BiFunction<String, Duration, Job> awaitJob) {
+    long beganNanos = System.nanoTime();
+    Job job = awaitJob.apply(jobId, timeout);
+    while (Objects.equals(job.getType(), type) && JobState.CANCELLED.equals(job.getState()) && job.getSupersededBy() != null) {
+      Job successor = awaitJob.apply(job.getSupersededBy(), Duration.ZERO);
+      if (!SequenceMode.REPLACE.getValue().equals(successor.getSequenceMode())) {
+        break;
+      }
+      job = successor;
+      if (job.getFinishedAt() == null && Objects.equals(job.getType(), type)) {
+        // Half a second more rounds the rest of the timeout to the nearest second.
+        long leftMillis = Math.min(timeout.toSeconds(), Integer.MAX_VALUE) * 1000 - (System.nanoTime() - beganNanos) / 1_000_000;
+        job = awaitJob.apply(job.getJobId(), Duration.ofMillis(leftMillis + 500));
+      }
+    }
+    return job;
+  }
 
   /** Throws a {@link JobResultException} unless the job has this type, which is null for none, and has passed. */
   public static void requirePassed(Job job, @Nullable String type) {
