@@ -1,6 +1,8 @@
 package dev.agwp.kotlin
 
 import dev.agwp.kotlin.models.Job
+import dev.agwp.kotlin.models.Signal
+import dev.agwp.sdk.internal.AwaitedResult
 import java.net.URI
 import java.net.URISyntaxException
 import java.nio.file.Path
@@ -87,13 +89,27 @@ open class AgwpClient internal constructor(transport: Transport) : Operations(tr
     enqueue(type.jobType, payload, overrides)
 
   /**
-   * Waits as [awaitJob] does, and returns the job's result as the declared type.
+   * Sends a signal for [ClaimedJob.waitForSignal] to an unfinished job. A signal that arrives before the job waits is kept.
+   *
+   * @param value converted like a result, with up to 64 KiB of JSON
+   * @throws IllegalArgumentException if the value cannot be written as JSON
+   * @throws AgwpException if the job has finished, its wait has timed out, or it has a signal of this name with another value
+   */
+  suspend fun signal(jobId: String, name: String, value: Any? = null): Signal = signalJob(name = name, jobId = jobId, value = wrap(value, "signal"))
+
+  /** Like [signal], for the queue's unfinished job that has this unique key. */
+  suspend fun signalByKey(queue: String, uniqueKey: String, name: String, value: Any? = null): Signal =
+    signalJob(name = name, queue = queue, uniqueKey = uniqueKey, value = wrap(value, "signal"))
+
+  /**
+   * Waits as [awaitJob] does, and returns the job's result as the declared type. If a later job has replaced the job (`sequence_mode` `replace`),
+   * waits for that job instead, within the same timeout.
    *
    * @throws JobResultException if the timeout has passed, the job has not passed, or the job has another type or a result that does not decode
    * @throws AgwpException as [awaitJob] does
    */
   suspend fun <R> awaitResult(type: JobTypeWithResult<*, R>, jobId: String, timeout: Duration): R =
-    type.resultOf(onAThread { transport.java.awaitJob(jobId, timeout.inJava()) })
+    type.resultOf(onAThread { AwaitedResult.awaitLatest(jobId, type.jobType.name, timeout.inJava(), transport.java::awaitJob) })
 
   /**
    * Waits until a job has ended, for [most] in whole seconds at most; the `finishedAt` of one that has not is null.

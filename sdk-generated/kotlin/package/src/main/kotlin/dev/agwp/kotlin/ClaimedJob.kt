@@ -6,10 +6,12 @@ import dev.agwp.kotlin.models.Job
 import dev.agwp.sdk.JobSteps
 import java.io.PrintStream
 import java.lang.reflect.Type
+import java.time.Instant
 import kotlin.reflect.KClass
 import kotlin.reflect.KType
 import kotlin.reflect.full.starProjectedType
 import kotlin.reflect.typeOf
+import kotlin.time.Duration
 import kotlinx.coroutines.SupervisorJob
 
 /** A job that this worker holds. */
@@ -34,6 +36,9 @@ class ClaimedJob internal constructor(internal val claim: dev.agwp.sdk.ClaimedJo
 
   /** The job as it was when claimed. */
   val job: Job by lazy { claim.job().inKotlin() }
+
+  /** The time for which a schedule enqueued the job, which retries keep. Null if no schedule enqueued the job. */
+  val scheduledFor: Instant? get() = claim.scheduledFor()
 
   /**
    * The log of this attempt, which encodes text as UTF-8. Writes never fail and never wait for the network, so any dispatcher may write. The worker
@@ -93,5 +98,48 @@ class ClaimedJob internal constructor(internal val claim: dev.agwp.sdk.ClaimedJo
     val requests = jobs.map { it.inJava() }
     val enclosing = enclosingSteps()
     return stepCall { JobSteps.of(claim).children(name, requests, enclosing) }.map { it.inKotlin() }
+  }
+
+  /**
+   * Sleeps without occupying a worker. The first call saves the wake time. Until that time, this call releases the claim and throws, as [children]
+   * does, and the handler later runs again from its start. Names, retries and errors are as for a step.
+   *
+   * @param duration rounded up to milliseconds, at most 3,650 days; a negative duration counts as zero
+   * @throws InvalidStepException if the duration is too long, or the job has another kind of step with this name
+   * @throws WaitingException if the wake time has not come; let it propagate
+   */
+  suspend fun sleep(name: String, duration: Duration) {
+    val enclosing = enclosingSteps()
+    stepCall { JobSteps.of(claim).sleep(name, duration.inJava(), enclosing) }
+  }
+
+  /** Like [sleep], until a time. A time in the past returns immediately. */
+  suspend fun sleepUntil(name: String, time: Instant) {
+    val enclosing = enclosingSteps()
+    stepCall { JobSteps.of(claim).sleepUntil(name, time, enclosing) }
+  }
+
+  /**
+   * Returns the value of the signal with this name, which [AgwpClient.signal] sends. Until the signal arrives or the timeout passes, this call
+   * behaves like [sleep]. Every attempt sees the same value, or the same timeout. This function is inline, as [step] is.
+   *
+   * @param T the type of the value, which is converted like a result; `Unit` if the value does not matter, as for an approval
+   * @throws SignalTimeoutException if the timeout passed first
+   * @throws InvalidSignalException if the value does not fit the type
+   * @throws WaitingException if the wait has not ended; let it propagate
+   */
+  suspend inline fun <reified T : Any> waitForSignal(name: String, timeout: Duration): T =
+    typedSignal(name, timeout, object : TypeReference<T>() {}.type, typeOf<T>())
+
+  /** Like the inline [waitForSignal], for a class without type parameters. */
+  suspend fun <T : Any> waitForSignal(name: String, timeout: Duration, valueClass: KClass<T>): T =
+    typedSignal(name, timeout, valueClass.javaObjectType, valueClass.starProjectedType)
+
+  @PublishedApi
+  @Suppress("UNCHECKED_CAST")
+  internal suspend fun <T> typedSignal(name: String, timeout: Duration, type: Type, kotlinType: KType): T {
+    val decoder = TypedDecoder(type, kotlinType)
+    val enclosing = enclosingSteps()
+    return stepCall { JobSteps.of(claim).waitForSignal<Any?>(name, timeout.inJava(), enclosing) { decoder.unwrap(it, false, "signal") } } as T
   }
 }

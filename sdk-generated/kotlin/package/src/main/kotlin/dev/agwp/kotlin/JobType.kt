@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude
 import com.fasterxml.jackson.core.type.TypeReference
 import dev.agwp.kotlin.infrastructure.Serializer
 import dev.agwp.kotlin.models.EnqueueJobRequest
+import dev.agwp.kotlin.models.UpdateScheduleRequest
 import dev.agwp.sdk.ServerLimits
 import dev.agwp.sdk.internal.RoundTrip
 import java.lang.reflect.Type
@@ -74,6 +75,24 @@ class JobType<P : Any> private constructor(
     val json = encodePayload(payload)
     roundTrip.check(payload) { decode(json).getOrThrow() }
     return JobOptions().apply(defaults).apply(overrides).request(queue, json).copy(type = name)
+  }
+
+  /**
+   * Builds a request for [AgwpClient.updateSchedule], whose job is that of [request]. It omits the options that cannot apply to every run: `runAt`,
+   * `delaySeconds`, `maxDelaySeconds`, `startBy`, `requestId`, `sequenceVersion`, `name` and `after`.
+   */
+  fun schedule(cron: String, payload: P, overrides: JobOptions.() -> Unit = {}): UpdateScheduleRequest {
+    val job = request(payload, overrides).copy(
+      runAt = null,
+      delaySeconds = null,
+      maxDelaySeconds = null,
+      startBy = null,
+      requestId = null,
+      sequenceVersion = null,
+      name = null,
+      after = null,
+    )
+    return UpdateScheduleRequest(cron = cron, job = job)
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.agwp.kotlin
 
 import dev.agwp.kotlin.models.EnqueueJobRequest
 import dev.agwp.kotlin.models.Job
+import dev.agwp.kotlin.models.UpdateScheduleRequest
 import dev.agwp.sdk.internal.AwaitedResult
 import dev.agwp.sdk.internal.RoundTrip
 import java.lang.reflect.Type
@@ -15,7 +16,7 @@ import kotlin.reflect.KType
  */
 class JobTypeWithResult<P : Any, R> @PublishedApi internal constructor(
   val jobType: JobType<P>,
-  private val resultType: Type,
+  resultType: Type,
   private val nullable: Boolean,
   kotlinType: KType,
 ) {
@@ -24,6 +25,9 @@ class JobTypeWithResult<P : Any, R> @PublishedApi internal constructor(
 
   /** See [JobType.request]. */
   fun request(payload: P, overrides: JobOptions.() -> Unit = {}): EnqueueJobRequest = jobType.request(payload, overrides)
+
+  /** See [JobType.schedule]. */
+  fun schedule(cron: String, payload: P, overrides: JobOptions.() -> Unit = {}): UpdateScheduleRequest = jobType.schedule(cron, payload, overrides)
 
   /** See [JobType.outboxJson]. */
   fun outboxJson(payload: P, overrides: JobOptions.() -> Unit = {}): String = jobType.outboxJson(payload, overrides)
@@ -53,11 +57,7 @@ class JobTypeWithResult<P : Any, R> @PublishedApi internal constructor(
 
   /** @throws IllegalArgumentException if the stored result is not of the declared type */
   @Suppress("UNCHECKED_CAST")
-  internal fun decode(stored: Map<String, Any?>?): R {
-    if (resultType == Unit::class.java) return Unit as R
-    val unwrapping = AwaitedResult.Decoder { json, wrapped -> decoder.decode(if (wrapped) json["value"] else json, "result") }
-    return AwaitedResult.decode(stored, nullable, unwrapping) { plain(it, "result") } as R
-  }
+  internal fun decode(stored: Map<String, Any?>?): R = decoder.unwrap(stored, nullable, "result") as R
 }
 
 /**

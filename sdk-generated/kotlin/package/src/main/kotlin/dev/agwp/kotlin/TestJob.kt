@@ -2,6 +2,10 @@ package dev.agwp.kotlin
 
 import dev.agwp.kotlin.models.EnqueueJobRequest
 import dev.agwp.sdk.JobHandler
+import dev.agwp.sdk.model.SignalJobRequest
+import java.time.Instant
+import kotlin.time.Duration
+import kotlin.time.toKotlinDuration
 import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.currentCoroutineContext
 import kotlinx.coroutines.ensureActive
@@ -23,6 +27,17 @@ class TestJob private constructor(private val java: dev.agwp.sdk.TestJob) {
     java.claimed().job().attempts(attempts).payload(request.payload.orEmpty().inPlainJson("payload"))
   }
 
+  /**
+   * A sleep that the test job has skipped.
+   *
+   * @property duration the argument of [ClaimedJob.sleep], rounded up to milliseconds, or null
+   * @property until the argument of [ClaimedJob.sleepUntil], or null
+   */
+  data class Sleep(val name: String, val duration: Duration? = null, val until: Instant? = null)
+
+  /** The sleeps of all attempts, in order and each once. A test job skips every sleep. */
+  val sleeps: List<Sleep> get() = java.sleeps().map { Sleep(it.name(), it.duration()?.toKotlinDuration(), it.until()) }
+
   /** The handler's argument. */
   val claimed: ClaimedJob = ClaimedJob(java.claimed())
 
@@ -40,7 +55,13 @@ class TestJob private constructor(private val java: dev.agwp.sdk.TestJob) {
    * returns without waiting. A child whose outcome is neither passed nor failed is dead. Returns this job.
    */
   fun withChildren(handler: suspend (ClaimedJob) -> Outcome): TestJob =
-    apply { java.withChildren { child -> runBlocking { handler(ClaimedJob(child)) }.inJava() } }
+    apply { java.withChildren { child -> forJavaRuntime { runBlocking { handler(ClaimedJob(child)) } }.inJava() } }
+
+  /** Supplies a signal, as [AgwpClient.signal] sends it. A wait for a signal that is not supplied times out immediately. Returns this job. */
+  fun withSignal(name: String, value: Any? = null): TestJob = apply { java.withSignal(SignalJobRequest().name(name).value(wrap(value, "signal"))) }
+
+  /** Sets [ClaimedJob.scheduledFor]. Returns this job. */
+  fun scheduledFor(time: Instant): TestJob = apply { java.scheduledFor(time) }
 
   /** Returns the next claim of this job, which has an empty log and finds the steps and children of the earlier claims. */
   fun nextAttempt(): TestJob = TestJob(java.nextAttempt())
@@ -54,7 +75,7 @@ class TestJob private constructor(private val java: dev.agwp.sdk.TestJob) {
   suspend fun run(handler: suspend (ClaimedJob) -> Outcome): Outcome {
     val returned = runCatching { coroutineScope { handler(claimed) } }.onFailure { currentCoroutineContext().ensureActive() }
     val converted = returned.mapCatching { it.inJava() }
-    val reported = onAThread { java.run(JobHandler { converted.getOrThrow() }) }
+    val reported = onAThread { java.run(JobHandler { forJavaRuntime { converted.getOrThrow() } }) }
     return if (reported == converted.getOrNull()) returned.getOrThrow() else reported.asFailure()
   }
 }

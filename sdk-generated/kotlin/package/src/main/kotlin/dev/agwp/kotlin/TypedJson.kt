@@ -10,6 +10,7 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule
 import com.fasterxml.jackson.module.kotlin.KotlinFeature
 import com.fasterxml.jackson.module.kotlin.KotlinInvalidNullException
 import com.fasterxml.jackson.module.kotlin.jacksonMapperBuilder
+import dev.agwp.sdk.internal.AwaitedResult
 import dev.agwp.sdk.internal.DecodingRules
 import dev.agwp.sdk.internal.InvalidResultException
 import dev.agwp.sdk.internal.RequiredFields
@@ -28,8 +29,11 @@ internal fun encodePayload(payload: Any): Map<String, Any> {
   return requireNotNull(json.asObject()) { "a payload must be written as a JSON object, such as a data class; got ${payload.javaClass.name}" }
 }
 
-internal fun encodeResult(value: Any?): Map<String, Any?>? =
-  if (value == null || value == Unit) null else checkingResult { plain(value, "result") }.let { it.asObject() ?: mapOf("value" to it) }
+internal fun encodeResult(value: Any?): Map<String, Any?>? = checkingResult { wrap(value, "result") }
+
+/** Returns the stored form of a result or a signal: an object as it is, and any other value as the field `value`. */
+internal fun wrap(value: Any?, root: String): Map<String, Any?>? =
+  if (value == null || value == Unit) null else plain(value, root).let { it.asObject() ?: mapOf("value" to it) }
 
 /** Converts or checks a handler's result. A failure makes the job dead, because a retry would repeat the work and fail again. */
 internal fun <T> checkingResult(check: () -> T): T =
@@ -63,6 +67,13 @@ internal class TypedDecoder(javaType: Type, kotlinType: KType) {
     }
     nulls.violation(value)?.let { throw DecodingRules.Mismatch(root + it) }
     return value
+  }
+
+  /** Reverses [wrap], and throws as [decode] does. */
+  fun unwrap(stored: Map<String, Any?>?, nullable: Boolean, root: String): Any? {
+    if (type.rawClass == Unit::class.java) return Unit
+    val decoder = AwaitedResult.Decoder { json, wrapped -> decode(if (wrapped) json["value"] else json, root) }
+    return AwaitedResult.decode(stored, nullable, decoder) { plain(it, root) }
   }
 }
 

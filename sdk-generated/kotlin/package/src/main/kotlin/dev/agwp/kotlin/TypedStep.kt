@@ -12,10 +12,13 @@ import kotlinx.coroutines.ensureActive
 import kotlinx.coroutines.withContext
 
 /**
- * Unwinds a handler after [ClaimedJob.children] has released the claim. This is not a failure: let it propagate. The worker reports nothing, even if
- * the handler catches it.
+ * Unwinds a handler whose claim has been released for a sleep, a signal or children. This is not a failure: let it propagate. The worker reports
+ * nothing, even if the handler catches it.
  */
-class WaitingForChildrenException internal constructor(message: String?) : RuntimeException(message, null, true, false)
+open class WaitingException internal constructor(message: String?) : RuntimeException(message, null, true, false)
+
+/** The [WaitingException] of [ClaimedJob.children]. */
+class WaitingForChildrenException internal constructor(message: String?) : WaitingException(message)
 
 /**
  * A step cannot be stored or replayed. The job becomes dead even if the handler catches this exception, and later steps of the attempt throw it too.
@@ -82,7 +85,7 @@ private const val FIELD = "value"
 
 private fun Throwable.isCausedByFailure() = generateSequence(cause) { it.cause }.any { it !is CancellationException }
 
-/** The steps whose blocks a coroutine runs in. [ClaimedJob.children] must not wait for them. */
+/** The steps whose blocks a coroutine runs in. A call that releases the claim must not wait for them. */
 private class EnclosingSteps(val names: List<String>) : AbstractCoroutineContextElement(EnclosingSteps) {
   companion object : CoroutineContext.Key<EnclosingSteps>
 }
@@ -97,6 +100,12 @@ internal suspend fun <T> stepCall(call: () -> T): T =
     onAThread(call)
   } catch (waiting: dev.agwp.sdk.WaitingForChildrenException) {
     throw WaitingForChildrenException(waiting.message)
+  } catch (waiting: dev.agwp.sdk.WaitingException) {
+    throw WaitingException(waiting.message)
+  } catch (timeout: dev.agwp.sdk.SignalTimeoutException) {
+    throw SignalTimeoutException(timeout)
+  } catch (invalid: dev.agwp.sdk.InvalidSignalException) {
+    throw InvalidSignalException(invalid)
   } catch (invalid: dev.agwp.sdk.InvalidStepException) {
     throw invalid.inKotlin()
   }

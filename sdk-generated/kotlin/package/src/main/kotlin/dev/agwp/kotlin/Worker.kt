@@ -236,7 +236,7 @@ class Worker(
       if (!watch.mayHaveObserved) HandlerThread.current().resetObservation()
       return returned.get()?.let(::remember) ?: dev.agwp.sdk.Outcome.retry("cancelled", null, null)
     }
-    work.getCompleted()
+    forJavaRuntime { work.getCompleted() }
     return remember(returned.get())
   }
 

@@ -56,13 +56,13 @@ private class Driver(private val scope: CoroutineScope) {
     val handler = running[order.path("job_id").asText()]
     when (order["do"].asText()) {
       "start" -> start(order)
-      "finish", "postpone", "burn", "step", "children", "step_beside_children" -> handler?.orders?.trySend(order)
+      "finish", "postpone", "burn", "step", "children", "step_beside_children", "sleep", "wait_for_signal" -> handler?.orders?.trySend(order)
       "progress" -> handler?.job?.progress(order["percent"].asInt(), order.path("message").textValue())
       "log" -> handler?.job?.log?.print(order["text"].asText())
       "close" -> close().invokeOnCompletion { tell("closed") }
       "clock" -> tell("clock", "id" to order["id"], "now_ms" to System.currentTimeMillis())
       "call" -> runBlocking { call(order) }
-      "enqueue_sum", "enqueue_sample", "enqueue_named", "await_job", "await_result", "sign", "verify" -> respond(order)
+      "enqueue_sum", "enqueue_sample", "enqueue_named", "await_job", "await_result", "sign", "verify", "send_signal", "schedule_sum" -> respond(order)
       "serve" -> serve(order)
       else -> error("no such order: $order")
     }
@@ -102,7 +102,8 @@ private class Driver(private val scope: CoroutineScope) {
   private suspend fun handle(job: ClaimedJob, start: JsonNode): Outcome {
     val mine = Running(job)
     running[job.id] = mine
-    tell("claimed", "job_id" to job.id, "attempts" to job.attempts, "fencing_token" to job.fencingToken)
+    val scheduled = listOfNotNull(job.scheduledFor?.let { "scheduled_for_ms" to it.toEpochMilli() }).toTypedArray()
+    tell("claimed", "job_id" to job.id, "attempts" to job.attempts, "fencing_token" to job.fencingToken, *scheduled)
     try {
       if (start.path("quick").asBoolean() && job.payload["hold"] != true) return Outcome.Passed()
       val ignoresCancellation = start.path("blocking").asBoolean() && !start.path("stubborn").asBoolean()

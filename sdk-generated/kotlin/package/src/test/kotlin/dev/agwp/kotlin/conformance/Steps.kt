@@ -3,10 +3,13 @@ package dev.agwp.kotlin.conformance
 import com.fasterxml.jackson.databind.JsonNode
 import dev.agwp.kotlin.ClaimedJob
 import dev.agwp.kotlin.Outcome
-import dev.agwp.kotlin.WaitingForChildrenException
+import dev.agwp.kotlin.SignalException
+import dev.agwp.kotlin.SignalTimeoutException
+import dev.agwp.kotlin.WaitingException
 import dev.agwp.kotlin.infrastructure.Serializer
 import dev.agwp.kotlin.models.EnqueueJobRequest
 import java.io.File
+import java.time.Instant
 import kotlin.time.Duration.Companion.milliseconds
 import kotlinx.coroutines.CancellationException
 import kotlinx.coroutines.CompletableDeferred
@@ -14,7 +17,7 @@ import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.delay
 import kotlinx.coroutines.launch
 
-/** Executes the command `step`, `children` or `step_beside_children`. Returns an outcome if the handler is to end. */
+/** Executes the command `step`, `children`, `step_beside_children`, `sleep` or `wait_for_signal`. Returns an outcome if the handler is to end. */
 internal suspend fun runStep(job: ClaimedJob, command: JsonNode): Outcome? {
   val name = command["name"].asText()
   val ids = arrayOf("job_id" to job.id, "name" to name)
@@ -28,13 +31,22 @@ internal suspend fun runStep(job: ClaimedJob, command: JsonNode): Outcome? {
         else -> job.step<Any?>(name) { valueAs(Any::class.java) }
       }
       tell("stepped", *ids, "ran" to ran, "value" to value)
+    } else if (command["do"].asText() == "sleep") {
+      val until = command["until_ms"]?.let { Instant.ofEpochMilli(it.asLong()) }
+      if (until != null) job.sleepUntil(name, until) else job.sleep(name, command["milliseconds"].asLong().milliseconds)
+      tell("slept", *ids)
+    } else if (command["do"].asText() == "wait_for_signal") {
+      tell("signalled", *ids, "value" to job.waitForSignal<Quotient>(name, command["milliseconds"].asLong().milliseconds))
     } else {
       val jobs = command["jobs"].map { Serializer.jacksonObjectMapper.convertValue(it, EnqueueJobRequest::class.java) }
       val children = if (command.has("until")) childrenBesideStep(job, name, File(command["until"].asText()), jobs) else job.children(name, jobs)
       tell("collected", *ids, "children" to children.map { mapOf("job_id" to it.jobId, "state" to it.state, "outcome" to it.outcome) })
     }
-  } catch (waiting: WaitingForChildrenException) {
+  } catch (waiting: WaitingException) {
     return if (command.path("swallow").asBoolean()) Outcome.Passed() else throw waiting
+  } catch (failed: SignalException) {
+    if (command.path("uncaught").asBoolean()) throw failed
+    if (failed is SignalTimeoutException) tell("signal_timeout", *ids) else tell("step_error", *ids, "message" to failed.message)
   } catch (cancelled: CancellationException) {
     throw cancelled
   } catch (failed: RuntimeException) {

@@ -16,6 +16,7 @@ import dev.agwp.kotlin.attestation.SigningKey
 import dev.agwp.kotlin.attestation.VerificationKey
 import dev.agwp.kotlin.attestation.statement
 import dev.agwp.kotlin.jobType
+import dev.agwp.kotlin.models.Signal
 import io.opentelemetry.api.trace.Span
 import java.io.File
 import kotlin.system.exitProcess
@@ -51,6 +52,8 @@ internal suspend fun typedCommand(order: JsonNode): Map<String, Any> {
     "enqueue_sum" -> AgwpClient(text("server")).use { enqueueSum(it, order) }
     "enqueue_sample" -> enqueueSample(order)
     "enqueue_named" -> AgwpClient(text("server")).use { mapOf("job_id" to it.enqueue(namedType(order), sumIn(order)).jobId) }
+    "send_signal" -> AgwpClient(text("server")).use { mapOf("job_id" to sendSignal(it, order).jobId) }
+    "schedule_sum" -> AgwpClient(text("server")).use { mapOf("schedule" to scheduleSum(it, order).schedule) }
     "await_result" -> AgwpClient(text("server")).use { awaitResult(it, order) }
     "await_job" -> AgwpClient(text("server")).use { mapOf("state" to it.awaitJob(text("job_id"), order["timeout_seconds"].asInt().seconds).state) }
     "sign" -> mapOf("envelope" to DsseEnvelope.sign(text("statement").toByteArray(), SigningKey(text("key"))).toAttestation().body.decodeToString())
@@ -116,6 +119,16 @@ private suspend fun ClaimedJob.awaitFile(file: File) {
 }
 
 private fun sumIn(order: JsonNode) = Sum(order["a"].asLong(), order["b"].asLong())
+
+private suspend fun sendSignal(client: AgwpClient, order: JsonNode): Signal {
+  val name = order["name"].asText()
+  val value = Quotient(order["quotient"].asLong(), order["remainder"].asLong())
+  if (order.has("job_id")) return client.signal(order["job_id"].asText(), name, value)
+  return client.signalByKey(order["queue"].asText(), order["unique_key"].asText(), name, value)
+}
+
+private suspend fun scheduleSum(client: AgwpClient, order: JsonNode) =
+  client.updateSchedule(order["schedule"].asText(), sumType(order["queue"].asText()).schedule(order["cron"].asText(), sumIn(order)))
 
 private suspend fun awaitResult(client: AgwpClient, order: JsonNode): Map<String, Any> =
   try {
