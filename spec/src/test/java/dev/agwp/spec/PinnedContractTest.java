@@ -159,8 +159,8 @@ final class PinnedContractTest {
 
   @Test
   void the_field_numbers_of_steps_are_the_pinned_ones() {
-    assertThat(numbers("Step")).containsExactly("name", "revision", "value", "children", "wait", "attempts", "holder", "saved_at", "wake_at", "signal",
-        "signalled_by");
+    assertThat(numbers("Step")).containsExactly("name", "revision", "value", "children", "wait", "attempts", "holder", "saved_at", "wake_at",
+        "signal", "signalled_by");
     assertThat(numbers("WaitInStepRequest")).containsExactly("worker", "fencing_token", "name", "duration_milliseconds", "until", "signal");
     assertThat(numbers("SignalJobRequest")).containsExactly("job_id", "queue", "unique_key", "name", "value", "request_id");
     assertThat(numbers("Signal")).containsExactly("job_id", "name", "principal", "sent_at");

@@ -110,22 +110,23 @@ public final class EnqueueJob {
     for (int place = 0; place < requests.size(); place++) {
       String prefix = IN_BATCH.apply(place);
       caller.checkQueue(prefix + "queue", requests.get(place).getQueue());
-      jobs.add(newJob(caller, requests.get(place), prefix, parentId, false));
+      jobs.add(newJob(caller, requests.get(place), prefix, parentId, null));
     }
     return jobs;
   }
 
   /** Validates a job. {@code prefix} is its path in the request, such as {@code jobs[3].}. */
   public NewJob newJob(Caller caller, EnqueueJobRequest request, String prefix) {
-    return newJob(caller, request, prefix, null, false);
+    return newJob(caller, request, prefix, null, null);
   }
 
   /** Validates a run of a schedule. By default, a run that fails neither halts its sequence nor delays the next runs for an hour. */
-  public NewJob newRun(Caller caller, EnqueueJobRequest request) {
-    return newJob(caller, request, "job.", null, true);
+  public NewJob newRun(Caller caller, EnqueueJobRequest request, long scheduledFor) {
+    return newJob(caller, request, "job.", null, scheduledFor);
   }
 
-  private NewJob newJob(Caller caller, EnqueueJobRequest request, String prefix, String parentId, boolean scheduled) {
+  private NewJob newJob(Caller caller, EnqueueJobRequest request, String prefix, String parentId, Long scheduledFor) {
+    boolean scheduled = scheduledFor != null;
     EnqueueRules.check(request, prefix);
     String payload = request.getPayload() == null ? "{}" : JsonObject.text(prefix + "payload", request.getPayload());
     SequenceOptions sequence = SequenceOptions.of(request, !scheduled);
@@ -143,14 +144,9 @@ public final class EnqueueJob {
         request.getConcurrencyKey(),
         request.getTraceparent() == null ? caller.traceparent() : request.getTraceparent(),
         labels(request.getLabels()),
-        JobOptions.of(request, sequence, parentId, scheduled ? scheduledFor(request) : null),
+        JobOptions.of(request, sequence, parentId, scheduledFor),
         caller,
         writes.payloads().precheck(request.getQueue(), request.getType(), payload));
-  }
-
-  /** Only a run that a caller has requested has no run_at. */
-  private static Long scheduledFor(EnqueueJobRequest run) {
-    return run.getRunAt() == null ? Long.valueOf(System.currentTimeMillis()) : Timestamps.toMillis(run.getRunAt());
   }
 
   private static String labels(List<String> labels) {

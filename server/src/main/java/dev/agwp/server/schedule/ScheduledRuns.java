@@ -144,7 +144,7 @@ public final class ScheduledRuns extends DatabaseWork {
   /** A schedule that does not fit stays due, so that missed_runs applies once its job or the contract has been corrected. */
   private boolean fitsContract(Transaction tx, ScheduleRow schedule, EnqueueJobRequest job) {
     try {
-      enqueue.checkRun(tx, schedule.name(), enqueue.newRun(Caller.LOCAL, job), ErrorCode.FAILED_PRECONDITION);
+      enqueue.checkRun(tx, schedule.name(), enqueue.newJob(Caller.LOCAL, job, "job."), ErrorCode.FAILED_PRECONDITION);
       reportedViolations.remove(schedule.name());
       return true;
     } catch (ApiException violation) {
@@ -182,7 +182,7 @@ public final class ScheduledRuns extends DatabaseWork {
   private ScheduleRow enqueue(Transaction tx, ScheduleRow schedule, EnqueueJobRequest request) {
     String traceparent = traces.begin(schedule.name(), tx.participant(AfterCommit.class)::tell);
     Caller caller = new Caller(schedule.principal(), Set.of(), NamePatterns.ALL, null, traceparent);
-    NewJob job = enqueue.newRun(caller, request);
+    NewJob job = enqueue.newRun(caller, request, schedule.nextAt());
     if (!enqueue.store(tx, job, "job.")) {
       return schedule;
     }

@@ -92,7 +92,7 @@ final class Schedules {
     String job = request.getJob() == null ? null : checked(context, request.getJob());
     return database.inTransaction(context.deadline(), tx -> {
       if (job != null) {
-        enqueue.checkRun(tx, name, enqueue.newRun(caller, request.getJob()), INVALID_ARGUMENT);
+        enqueue.checkRun(tx, name, enqueue.newJob(caller, request.getJob(), "job."), INVALID_ARGUMENT);
       }
       return store(tx, caller, name, request, job);
     }).toMessage();
@@ -191,7 +191,7 @@ final class Schedules {
       context.memory().requireRecord(schedule.job().getBytes(StandardCharsets.UTF_8).length);
       EnqueueJobRequest template = ScheduleRow.read(schedule.job(), EnqueueJobRequest.class)
           .orElseThrow(() -> new ApiException(FAILED_PRECONDITION, "the job of schedule " + name + " cannot be read; set its job again"));
-      NewJob job = enqueue.newRun(caller, template);
+      NewJob job = enqueue.newRun(caller, template, AuditMapper.of(tx).now());
       enqueue.checkRun(tx, name, job, FAILED_PRECONDITION);
       Enqueued enqueued = enqueue.storeOrGet(tx, context.memory(), job);
       if (enqueued.stored()) {
