@@ -6,22 +6,17 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.sdk.JobState;
-import dev.agwp.sdk.Queries.ListAuditEventsQuery;
 import dev.agwp.sdk.Queries.ListJobsQuery;
 import dev.agwp.sdk.model.AuditEvent;
 import dev.agwp.sdk.model.Job;
 import dev.agwp.sdk.testing.FaultProxy;
 import dev.agwp.sdk.testing.HostedServer;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -30,19 +25,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A job with steps and 100 children passes through three worker processes: one is killed, one is paused past its lease, and one finishes. */
 @Execution(ExecutionMode.CONCURRENT)
-final class StepsEndToEndTest {
+final class StepsEndToEndTest extends CrashingWorkers {
   private static final int CHILDREN = 100;
-  private static final int SHORT_LEASE_SECONDS = 3;
 
-  private final List<Driver> workers = new ArrayList<>();
-  private final CompletableFuture<Boolean> staleFanOutSent = new CompletableFuture<>();
-  private final CompletableFuture<Boolean> staleFanOutDelivered = new CompletableFuture<>();
-  private final CompletableFuture<Boolean> staleFanOutProcessed = new CompletableFuture<>();
-
-  @AfterEach
-  void killWorkers() {
-    staleFanOutDelivered.complete(true);
-    workers.forEach(Driver::kill);
+  StepsEndToEndTest() {
+    super(FanOutWorker.class);
   }
 
   @ParameterizedTest
@@ -50,7 +37,7 @@ final class StepsEndToEndTest {
   void a_fan_out_survives_a_killed_worker_and_a_stale_worker(String database, @TempDir Path directory) throws Exception {
     try (HostedServer server = database.equals("sqlite") ? HostedServer.start(directory) : HostedServer.start(Postgres.emptyDatabase());
         AgwpClient client = AgwpClient.builder(server.uri()).build();
-        FaultProxy proxy = delayingTheFanOut(server.uri())) {
+        FaultProxy proxy = delaying(server.uri(), StepsEndToEndTest::isFanOut)) {
       String jobId = client.enqueue(FanOutWorker.SQUARES, new FanOutWorker.Squares(CHILDREN)).getJobId();
 
       Driver killed = start(server.uri(), SHORT_LEASE_SECONDS, "prepare", "one");
@@ -58,7 +45,7 @@ final class StepsEndToEndTest {
       killed.kill();
 
       Driver stale = start(proxy.uri(), SHORT_LEASE_SECONDS, "none", "one");
-      staleFanOutSent.get(30, TimeUnit.SECONDS);
+      staleRequestSent.get(30, TimeUnit.SECONDS);
       stale.signal("STOP");
 
       Driver last = start(server.uri(), 600, "parts", "all");
@@ -66,8 +53,8 @@ final class StepsEndToEndTest {
       Job held = client.getJob(jobId);
 
       // The job has no step of this name yet, so only fencing can reject the stale request.
-      staleFanOutDelivered.complete(true);
-      staleFanOutProcessed.get(30, TimeUnit.SECONDS);
+      staleRequestDelivered.complete(true);
+      staleRequestProcessed.get(30, TimeUnit.SECONDS);
       stale.signal("CONT");
       stale.await("lost");
 
@@ -89,54 +76,15 @@ final class StepsEndToEndTest {
       assertThat(history).filteredOn(event -> event.getKind().equals("job_step_saved"))
           .extracting(AuditEvent::getDetail, AuditEvent::getAttempts).containsExactly(tuple("step=plan revision=0 children=0", 1L),
               tuple("step=prepare revision=0 children=0", 2L), tuple("step=parts revision=0 children=100", 3L));
-      assertThat(workers).map(StepsEndToEndTest::functionsRun).containsExactly(List.of("plan"), List.of("prepare"), List.of());
+      assertThat(functionsRun()).containsExactly(List.of("plan"), List.of("prepare"), List.of());
     }
-  }
-
-  /** Holds back the request that enqueues children, until the test delivers it. */
-  private FaultProxy delayingTheFanOut(URI server) {
-    FaultProxy proxy = new FaultProxy(server);
-    proxy.faults(request -> {
-      if (isFanOut(request)) {
-        staleFanOutSent.complete(true);
-        staleFanOutDelivered.join();
-      }
-      return FaultProxy.Fault.PASS;
-    });
-    proxy.beforeAnswers(request -> {
-      if (isFanOut(request)) {
-        staleFanOutProcessed.complete(true);
-      }
-    });
-    return proxy;
   }
 
   private static boolean isFanOut(FaultProxy.Seen request) {
     return request.line().contains("/steps ") && request.body().contains("\"parts\"");
   }
 
-  private Driver start(URI server, int leaseSeconds, String blockedStep, String jobs) {
-    ProcessBuilder command = Driver.onClasses(FanOutWorker.class.getName(), Releases.workerJar(Releases.CURRENT));
-    List<String> commandLine = new ArrayList<>(command.command());
-    commandLine.addAll(List.of(server.toString(), String.valueOf(leaseSeconds), blockedStep, jobs));
-    Driver worker = new Driver(command.command(commandLine));
-    workers.add(worker);
-    return worker;
-  }
-
-  /** Returns the job's audit events, which are listed only after the server has sealed them. */
-  private static List<AuditEvent> sealedHistory(AgwpClient client, String jobId) {
-    return await().atMost(Duration.ofSeconds(30)).until(
-        () -> client.listAuditEvents(new ListAuditEventsQuery().limit(1000)).getEvents().stream()
-            .filter(event -> jobId.equals(event.getJobId())).toList(),
-        events -> events.stream().anyMatch(event -> event.getKind().equals("job_completed")));
-  }
-
   private static List<Job> children(AgwpClient client) {
     return client.listJobsAll(new ListJobsQuery().queue(FanOutWorker.SQUARE.queue())).stream().toList();
-  }
-
-  private static List<String> functionsRun(Driver worker) {
-    return worker.events().stream().filter(event -> event.get("event").asText().equals("ran")).map(event -> event.get("name").asText()).toList();
   }
 }
