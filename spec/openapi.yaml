@@ -7867,7 +7867,7 @@ components:
         contract_revision:
           type: integer
           format: int32
-          description: The revision of the queue's contract. Absent if the queue has none.
+          description: The revision of the queue's contract, 1 to 2147483647. Absent if the queue has none.
           x-protobuf-index: 31
           x-since: 2.0.0
       example:
@@ -8407,7 +8407,7 @@ components:
         revision:
           type: integer
           format: int32
-          description: The number of this version of the contract. It starts at 1, and a queue never reuses a number.
+          description: The number of this version of the contract, 1 to 2147483647. A queue never reuses a number.
           x-protobuf-index: 2
           x-since: 2.0.0
         document:
