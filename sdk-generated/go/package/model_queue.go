@@ -64,7 +64,7 @@ type Queue struct {
 	OldestReadyAgeSeconds *uint64 `json:"oldest_ready_age_seconds,omitempty"`
 	// How many sequences of the queue a dead or failed job halts. Absent if there are none. listJobs finds them by `halts_sequence`.
 	HaltedSequences *uint64 `json:"halted_sequences,omitempty"`
-	// The revision of the queue's contract. Absent if the queue has none.
+	// The revision of the queue's contract, 1 to 2147483647. Absent if the queue has none.
 	ContractRevision *int32 `json:"contract_revision,omitempty"`
 }
 

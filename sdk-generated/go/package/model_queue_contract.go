@@ -8,7 +8,7 @@ import "time"
 type QueueContract struct {
 	// The name of the queue.
 	Queue string `json:"queue"`
-	// The number of this version of the contract. It starts at 1, and a queue never reuses a number.
+	// The number of this version of the contract, 1 to 2147483647. A queue never reuses a number.
 	Revision int32 `json:"revision"`
 	// The OpenAPI document; see SetQueueContractRequest. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
 	Document Object `json:"document"`

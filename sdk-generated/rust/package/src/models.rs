@@ -3116,7 +3116,7 @@ pub struct Queue {
     /// How many sequences of the queue a dead or failed job halts. Absent if there are none. listJobs finds them by `halts_sequence`.
     #[serde(rename = "halted_sequences", default, skip_serializing_if = "Option::is_none")]
     pub halted_sequences: Option<u64>,
-    /// The revision of the queue's contract. Absent if the queue has none.
+    /// The revision of the queue's contract, 1 to 2147483647. Absent if the queue has none.
     #[serde(rename = "contract_revision", default, skip_serializing_if = "Option::is_none")]
     pub contract_revision: Option<i32>,
     /// Fields from a newer server that this SDK does not know.
@@ -3135,7 +3135,7 @@ pub struct QueueContract {
     /// The name of the queue.
     #[serde(rename = "queue")]
     pub queue: String,
-    /// The number of this version of the contract. It starts at 1, and a queue never reuses a number.
+    /// The number of this version of the contract, 1 to 2147483647. A queue never reuses a number.
     #[serde(rename = "revision")]
     pub revision: i32,
     /// The OpenAPI document; see SetQueueContractRequest. In Protobuf, this field contains the UTF-8 bytes of the JSON object.

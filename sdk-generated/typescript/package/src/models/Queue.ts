@@ -185,7 +185,7 @@ export interface Queue {
      */
     haltedSequences?: number | bigint;
     /**
-     * The revision of the queue's contract. Absent if the queue has none.
+     * The revision of the queue's contract, 1 to 2147483647. Absent if the queue has none.
      */
     contractRevision?: number;
 }

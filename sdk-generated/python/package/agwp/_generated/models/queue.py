@@ -135,5 +135,5 @@ class Queue(Answer):
     r"""How many sequences of the queue a dead or failed job halts. Absent if there are none. listJobs finds them by `halts_sequence`.
     """
     contract_revision: Optional[Annotated[int, Field(strict=True)]] = None
-    r"""The revision of the queue's contract. Absent if the queue has none.
+    r"""The revision of the queue's contract, 1 to 2147483647. Absent if the queue has none.
     """

@@ -13,7 +13,7 @@ class QueueContract(Answer):
     r"""The name of the queue.
     """
     revision: Annotated[int, Field(strict=True)]
-    r"""The number of this version of the contract. It starts at 1, and a queue never reuses a number.
+    r"""The number of this version of the contract, 1 to 2147483647. A queue never reuses a number.
     """
     document: Dict[str, Any]
     r"""The OpenAPI document; see SetQueueContractRequest. In Protobuf, this field contains the UTF-8 bytes of the JSON object.

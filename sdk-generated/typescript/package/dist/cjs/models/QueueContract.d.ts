@@ -11,7 +11,7 @@ export interface QueueContract {
      */
     queue: string;
     /**
-     * The number of this version of the contract. It starts at 1, and a queue never reuses a number.
+     * The number of this version of the contract, 1 to 2147483647. A queue never reuses a number.
      */
     revision: number;
     /**

@@ -64,7 +64,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param demand How many jobs could be running now, for autoscalers: the claimed jobs, plus up to 1,000 claimable jobs whose keys have room, within `concurrency_limit`. A paused queue counts only claimed jobs.
  * @param oldestReadyAgeSeconds Like `oldest_claimable_age_seconds`, but without the jobs that wait for a limit of their `concurrency_key`. Absent if there are no others.
  * @param haltedSequences How many sequences of the queue a dead or failed job halts. Absent if there are none. listJobs finds them by `halts_sequence`.
- * @param contractRevision The revision of the queue's contract. Absent if the queue has none.
+ * @param contractRevision The revision of the queue's contract, 1 to 2147483647. Absent if the queue has none.
  */
 
 
@@ -220,7 +220,7 @@ data class Queue (
     @get:JsonProperty("halted_sequences")
     val haltedSequences: kotlin.Long? = null,
 
-    /* The revision of the queue's contract. Absent if the queue has none. */
+    /* The revision of the queue's contract, 1 to 2147483647. Absent if the queue has none. */
     @param:JsonProperty("contract_revision")
     @get:JsonProperty("contract_revision")
     val contractRevision: kotlin.Int? = null

@@ -32,7 +32,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * The job types of a queue, with the schemas of their payloads and results.
  *
  * @param queue The name of the queue.
- * @param revision The number of this version of the contract. It starts at 1, and a queue never reuses a number.
+ * @param revision The number of this version of the contract, 1 to 2147483647. A queue never reuses a number.
  * @param document The OpenAPI document; see SetQueueContractRequest. In Protobuf, this field contains the UTF-8 bytes of the JSON object.
  * @param principal The principal that set this revision.
  * @param createdAt When this revision was set.
@@ -46,7 +46,7 @@ data class QueueContract (
     @get:JsonProperty("queue")
     val queue: kotlin.String,
 
-    /* The number of this version of the contract. It starts at 1, and a queue never reuses a number. */
+    /* The number of this version of the contract, 1 to 2147483647. A queue never reuses a number. */
     @param:JsonProperty("revision")
     @get:JsonProperty("revision")
     val revision: kotlin.Int,
