@@ -105,6 +105,8 @@ final class FormatsTest {
     served.post("/v1/leases", lease + "\"ttl_seconds\": 600}").ok();
     String integrationId = served.post("/v1/integrations", lease + "\"fencing_tokens\": [1], \"change_digest\": \"sha256:" + "9f".repeat(32) + "\"}")
         .ok().get("integration_id").asText();
+    served.post("/v1/queues/q/contract", """
+        {"force": true, "document": {"openapi": "3.1.0", "info": {"title": "t", "version": "1"}, "paths": {"/ping": {"post": {}}}}}""").ok();
     AuditRows.awaitSealed(database);
 
     for (Contract.Operation read : Contract.load().operations()) {
