@@ -75,7 +75,7 @@ async fn signal_values_have_the_form_of_results() {
     let job = test_job().signal("approval", &()).signal("none", &None::<u8>).signal("count", &u128::MAX).signal("raw", &7).claimed();
 
     job.wait_for_signal::<()>("approval", HOUR).await.unwrap();
-    test_job().signal("noted", &"by finance").claimed().wait_for_signal::<()>("noted", HOUR).await.unwrap();
+    test_job().signal("noted", &"by finance".to_owned()).claimed().wait_for_signal::<()>("noted", HOUR).await.unwrap();
     assert_eq!(job.wait_for_signal::<Option<u8>>("none", HOUR).await.unwrap(), None);
     assert_eq!(job.wait_for_signal::<u128>("count", HOUR).await.unwrap(), u128::MAX);
     assert_eq!(job.wait_for_signal::<Object>("raw", HOUR).await.unwrap().as_str(), r#"{"value":7}"#);
