@@ -143,3 +143,10 @@
     python:
       - '*.__init__(prefetch) PARAMETER_CHANGED_DEFAULT'
       - '*.__init__(max_pending_reports) PARAMETER_CHANGED_DEFAULT'
+
+- reason: A job type builds the job of a schedule. Only a hand-written implementation of the interface stops compiling.
+  changelog: >-
+    TypeScript's `DefinedJobType` has the member `scheduled`. Create job types with the SDK, or add that member to your own implementation.
+  findings:
+    typescript:
+      - 'DefinedJobType: new required member readonly scheduled:*'
