@@ -146,7 +146,8 @@ final class StepsTest {
     database.change("update job_step set children = 25000 where name = 's0'");
     assertRejected(database, () -> job.save("more", CHILD), 413, "25000 children");
     database.change("with recursive numbers (n) as (select 17 union all select n + 1 from numbers where n < 1000) "
-        + "insert into job_step select 1, 'n' || n, n, 0, null, 0, false, 1, 'local|w', 1, null, null from numbers");
+        + "insert into job_step (seq, name, number, revision, children, waits, attempts, holder, saved_at) "
+        + "select 1, 'n' || n, n, 0, 0, false, 1, 'local|w', 1 from numbers");
     assertRejected(database, () -> job.save("more"), 413, "1000 steps");
   }
 
