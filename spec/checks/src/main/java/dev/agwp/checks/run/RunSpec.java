@@ -16,9 +16,11 @@ import java.util.stream.Stream;
  * @param checkout what to fetch besides the commit's files, from {@link #CHECKOUT_OPTIONS}
  * @param retries how many further tries follow a failure
  * @param timeoutSeconds for each try of the script
+ * @param image a match of {@link #PINNED_IMAGE}, or the empty string if the worker chooses the toolchain
+ * @param services in the order in which they start
  */
 public record RunSpec(String script, Map<String, String> env, List<String> secrets, boolean network, List<String> checkout, int retries,
-    int timeoutSeconds, Files files) {
+    int timeoutSeconds, Files files, String image, List<Service> services) {
   /** Every payload key with this prefix is reserved. The rest of the key is the version. */
   public static final String KEY_PREFIX = "agwp_run_";
   /** Before a part of the checkout, this prefix states that the check does not need the part. */
@@ -28,6 +30,9 @@ public record RunSpec(String script, Map<String, String> env, List<String> secre
   /** Bash cannot export other names, or these read-only ones. */
   public static final Pattern VARIABLE_NAME =
       Pattern.compile("(?!(AGWP_.*|BASHOPTS|BASH_VERSINFO|EUID|PPID|SHELLOPTS|UID)$)[A-Za-z_][A-Za-z0-9_]*");
+  /** {@code NAME[:TAG]@sha256:HEX}. The name can start with a registry's host and port. */
+  public static final Pattern PINNED_IMAGE = Pattern.compile("([A-Za-z0-9][A-Za-z0-9.-]{0,252}(:[0-9]{1,5})?/)?[a-z0-9][a-z0-9._/-]{0,254}"
+      + "(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})?@sha256:[0-9a-f]{64}");
 
   private static final String KEY = KEY_PREFIX + "v1";
 
@@ -41,9 +46,36 @@ public record RunSpec(String script, Map<String, String> env, List<String> secre
     public static final Files NONE = new Files(List.of(), List.of(), List.of(), List.of());
   }
 
+  /**
+   * A background command that runs in the check's sandbox for as long as the script does.
+   *
+   * @param ready a script that succeeds once the service can be used
+   * @param timeoutSeconds how long the service has to become ready
+   */
+  public record Service(String name, String run, String ready, int timeoutSeconds) {
+    public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,31}");
+    public static final int MAX_COUNT = 16;
+    public static final int MAX_TIMEOUT_SECONDS = 900;
+
+    private static Service of(JsonNode fields) {
+      return new Service(fields.path("name").asText(), fields.path("run").asText(), fields.path("ready").asText(),
+          fields.path("timeout_seconds").asInt());
+    }
+
+    private boolean isValid() {
+      return NAME.matcher(name).matches() && timeoutSeconds > 0 && timeoutSeconds <= MAX_TIMEOUT_SECONDS;
+    }
+  }
+
+  /** Describes a check without an image or services. */
+  public RunSpec(String script, Map<String, String> env, List<String> secrets, boolean network, List<String> checkout, int retries,
+      int timeoutSeconds, Files files) {
+    this(script, env, secrets, network, checkout, retries, timeoutSeconds, files, "", List.of());
+  }
+
   public RunSpec receiving(List<String> checks) {
     return new RunSpec(script, env, secrets, network, checkout, retries, timeoutSeconds,
-        new Files(files.inputs, files.artifacts, files.junit, checks));
+        new Files(files.inputs, files.artifacts, files.junit, checks), image, services);
   }
 
   /** Returns whether the payload is that of a {@code run} check of any version. */
@@ -66,7 +98,8 @@ public record RunSpec(String script, Map<String, String> env, List<String> secre
     RunSpec spec = new RunSpec(fields.path("script").asText(), env, strings(fields.path("secrets")), fields.path("network").asBoolean(),
         strings(fields.path("checkout")), fields.path("retries").asInt(), fields.path("timeout_seconds").asInt(),
         new Files(strings(fields.path("inputs")), strings(fields.path("artifacts")), strings(fields.path("junit")),
-            strings(fields.path("receives"))));
+            strings(fields.path("receives"))),
+        fields.path("image").asText(), fields.path("services").valueStream().map(Service::of).toList());
     JsonNode understood = spec.toPayload().path(KEY);
     Stream.concat(fields.propertyStream(), understood.propertyStream()).map(Map.Entry::getKey)
         .filter(key -> !fields.path(key).equals(understood.path(key))).findFirst().ifPresent(key -> {
@@ -84,6 +117,9 @@ public record RunSpec(String script, Map<String, String> env, List<String> secre
         && (files.inputs.isEmpty() || checkout.stream().allMatch(part -> part.startsWith(DECLINE)))
         && files.inputs.stream().allMatch(pattern -> PathPatterns.inputProblem(pattern).isEmpty())
         && Stream.of(files.artifacts, files.junit).flatMap(List::stream).allMatch(pattern -> PathPatterns.problem(pattern).isEmpty())
+        && (image.isEmpty() || PINNED_IMAGE.matcher(image).matches())
+        && services.size() <= Service.MAX_COUNT && services.stream().allMatch(Service::isValid)
+        && services.stream().map(Service::name).distinct().count() == services.size()
         && env.values().stream().noneMatch(value -> value.contains("\0"));
   }
 
@@ -108,6 +144,12 @@ public record RunSpec(String script, Map<String, String> env, List<String> secre
     files.artifacts.forEach(pattern -> fields.withArrayProperty("artifacts").add(pattern));
     files.junit.forEach(pattern -> fields.withArrayProperty("junit").add(pattern));
     files.receives.forEach(check -> fields.withArrayProperty("receives").add(check));
+    if (!image.isEmpty()) {
+      fields.put("image", image);
+    }
+    // An array, because neither the digest nor the database keeps the order of an object's keys.
+    services.forEach(service -> fields.withArrayProperty("services").addObject().put("name", service.name).put("run", service.run)
+        .put("ready", service.ready).put("timeout_seconds", service.timeoutSeconds));
     return payload;
   }
 }

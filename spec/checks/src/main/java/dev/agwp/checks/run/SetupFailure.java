@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 /** Why a worker could not start a {@code run} check or transfer its artifacts. None of these says anything about the commit's quality. */
 public enum SetupFailure {
   NOT_A_RUN_CHECK(true), CHECKOUT_FAILED(true), SANDBOX_FAILED(true), TRANSFER_FAILED(true),
-  NETWORK_UNAVAILABLE(false),
+  NETWORK_UNAVAILABLE(false), IMAGE_NOT_ALLOWED(false), SERVICE_FAILED(false),
   COMMIT_NOT_FOUND(false), SECRET_NOT_OFFERED(false), UNSUPPORTED_CHECK(false), INVALID_INPUTS(false);
 
   private final boolean retryable;
