@@ -72,7 +72,8 @@ final class RunCheckHandler implements JobHandler {
       } catch (SetupException failed) {
         log.write((failed.getMessage() + "\n").getBytes(UTF_8));
         SetupFailure failure = failed.failure();
-        String message = output.isStored() ? tail.text() : maskedMessage(failed, secrets.get());
+        // The message about a service already has the output that explains it.
+        String message = output.isStored() && failure != SetupFailure.SERVICE_FAILED ? tail.text() : maskedMessage(failed, secrets.get());
         return failure.isRetryable() ? Outcome.retry(failure.reason(), message, null) : Outcome.giveUp(failure.reason(), message);
       }
     }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Prevents a decision of a local gate whose environment leads the checks into a work tree that differs from the commit. */
@@ -37,7 +38,8 @@ public final class WorkTreeGuard {
     Map<String, String> scripts = new TreeMap<>();
     for (Check check : file.checks().stream().filter(Check::isRun).toList()) {
       RunSpec spec = RunSpec.of(check.payload());
-      scripts.put(check.name(), spec.script() + "\n" + String.join("\n", spec.env().values()));
+      scripts.put(check.name(), spec.script() + "\n" + String.join("\n", spec.env().values())
+          + spec.services().stream().map(service -> "\n" + service.run() + "\n" + service.ready()).collect(Collectors.joining()));
     }
     Optional<Path> current = Git.run("rev-parse", "--show-toplevel").value().map(Path::of);
     List<Path> workTrees = Stream.concat(current.stream(), listedWorkTrees()).distinct().toList();

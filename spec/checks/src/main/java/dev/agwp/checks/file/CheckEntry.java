@@ -29,7 +29,7 @@ final class CheckEntry {
   private static final String NAME_FORMAT = "1 to 128 characters of A-Z a-z 0-9 . _ : -";
   /** What other CI systems call a key. */
   private static final Map<String, String> SYNONYMS =
-      Map.of("needs", "after", "depends_on", "after", "script", "run", "command", "run", "steps", "run",
+      Map.of("needs", "after", "depends_on", "after", "script", "run", "command", "run", "steps", "run", "container", "image",
           "variables", "env", "allow_failure", "optional", "continue-on-error", "optional", "timeout-minutes", "timeout_seconds");
 
   private final YamlDocument document;
@@ -92,11 +92,15 @@ final class CheckEntry {
     if (fields.path("labels").size() > MAX_LABELS - (optional ? 1 : 0)) {
       throw document.error(pointer("labels"), "check " + name + " has more than " + (MAX_LABELS - (optional ? 1 : 0)) + " labels");
     }
-    // The gate lists the queue before it enqueues, so the server's error would name no check.
-    if (fields.has("queue") && !NAME.matcher(fields.get("queue").asText()).matches()) {
-      throw error("queue", "must be " + NAME_FORMAT);
-    }
     return own.has("run") ? new RunKeys(this).checks(fields, optional) : List.of(payloadCheck(own, fields, optional));
+  }
+
+  /** The gate lists the queue before it enqueues, so the server's error would name no check. */
+  String validQueue(String queue) {
+    if (!NAME.matcher(queue).matches()) {
+      throw error("queue", "must be " + NAME_FORMAT + ", but is \"" + queue + "\"");
+    }
+    return queue;
   }
 
   private Check payloadCheck(JsonNode own, ObjectNode fields, boolean optional) {
@@ -106,6 +110,7 @@ final class CheckEntry {
     if (!fields.has("queue")) {
       throw document.error(pointer, "check " + name + " has no queue and no run");
     }
+    validQueue(new MatrixTemplate(this, "queue", fields.get("queue").asText()).expand(Map.of()));
     if (RunSpec.isIn(fields.path("payload"))) {
       throw error("payload", "has a key that starts with " + RunSpec.KEY_PREFIX + ", which is reserved for checks with run");
     }

@@ -21,9 +21,19 @@ public final class OwnChecks {
   }
 
   private static void rejectIgnoredFailures(ChecksFile file, Check check) {
-    IgnoredFailures.in(RunSpec.of(check.payload()).script()).stream().findFirst().ifPresent(command -> {
-      throw new InvalidInputException(file.location(check, "run") + ": bash would ignore a failure in line " + command.line()
-          + " of the script of check " + check.name() + ". Use if for a condition, and otherwise write: " + command.text() + " || exit 1");
+    RunSpec spec = RunSpec.of(check.payload());
+    rejectIgnoredFailures(spec.script(), file.location(check, "run"), "the script of check " + check.name());
+    for (RunSpec.Service service : spec.services()) {
+      String owner = " of service " + service.name() + " of check " + check.name();
+      rejectIgnoredFailures(service.run(), file.location(check, "services"), "run" + owner);
+      rejectIgnoredFailures(service.ready(), file.location(check, "services"), "ready" + owner);
+    }
+  }
+
+  private static void rejectIgnoredFailures(String script, String location, String label) {
+    IgnoredFailures.in(script).stream().findFirst().ifPresent(command -> {
+      throw new InvalidInputException(location + ": bash would ignore a failure in line " + command.line() + " of " + label
+          + ". Use if for a condition, and otherwise write: " + command.text() + " || exit 1");
     });
   }
 }

@@ -15,13 +15,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 
 /** Compiles the keys of a {@code run} check into jobs, one for each combination of its matrix. */
 final class RunKeys {
-  static final List<String> KEYS = List.of("run", "env", "matrix", "secrets", "network", "checkout", "retries", "inputs", "artifacts", "junit");
+  static final List<String> KEYS =
+      List.of("run", "env", "matrix", "secrets", "network", "checkout", "retries", "inputs", "artifacts", "junit", "image", "services");
   static final String DEFAULT_QUEUE = "checks";
 
   private static final int DEFAULT_TIMEOUT_SECONDS = 3600;
@@ -29,13 +30,16 @@ final class RunKeys {
   /** For each try's checkout, grace period and upload. The server's timeout must come after the worker's, which produces a signed result. */
   private static final int MARGIN_SECONDS = 900;
   private static final int MAX_NAME_LENGTH = 128;
+  private static final Pattern DIGEST = Pattern.compile("@?(?:sha256:)?([0-9a-f]{12})[0-9a-f]{52}");
 
   private final CheckEntry entry;
   private final YamlDocument document;
+  private final Scalars scalars;
 
   RunKeys(CheckEntry entry) {
     this.entry = entry;
     this.document = entry.document();
+    this.scalars = new Scalars(document);
   }
 
   /** @param fields the job's fields that the file sets */
@@ -43,48 +47,57 @@ final class RunKeys {
     if (fields.has("payload")) {
       throw entry.error("payload", "cannot be combined with run; use env");
     }
-    String script = script();
+    String script = scalars.script(entry.pointer("run"), "run of check " + entry.name(), "make test");
     int retries = integer("retries", 0, 0, RunSpec.MAX_RETRIES);
     int timeout = integer("timeout_seconds", DEFAULT_TIMEOUT_SECONDS, 1, MAX_TIMEOUT_SECONDS);
     List<String> secrets = list("secrets").stream().map(name -> variableName(name, entry.pointer("secrets"))).distinct().sorted().toList();
+    List<RunSpec.Service> services = new ServiceKeys(entry).services();
+    int startSeconds = services.stream().mapToInt(RunSpec.Service::timeoutSeconds).sum();
+    MatrixTemplate queue = new MatrixTemplate(entry, "queue", fields.path("queue").asText(DEFAULT_QUEUE));
+    MatrixTemplate image = imageTemplate();
     List<Check> checks = new ArrayList<>();
     List<Map<String, String>> combinations = combinations();
+    List<String> plainNames = combinations.stream().map(combination -> plainName(combination, image)).toList();
     for (Map<String, String> combination : combinations) {
       Map<String, String> env = env();
       env.putAll(combination);
       secrets.stream().filter(env::containsKey).findFirst().ifPresent(name -> {
         throw entry.error("secrets", "names " + name + ", which env or matrix also sets");
       });
-      ObjectNode job = fields.deepCopy().put("timeout_seconds", (timeout + MARGIN_SECONDS) * (retries + 1));
-      job.putIfAbsent("queue", job.textNode(DEFAULT_QUEUE));
-      job.set("payload", new RunSpec(script, env, secrets, entry.flag("network"), checkout(), retries, timeout, files()).toPayload());
-      checks.add(new Check(name(combination, combinations), job, optional));
+      ObjectNode job = fields.deepCopy().put("timeout_seconds", (startSeconds + timeout + MARGIN_SECONDS) * (retries + 1))
+          .put("queue", entry.validQueue(queue.expand(combination)));
+      job.set("payload", new RunSpec(script, env, secrets, entry.flag("network"), checkout(), retries, timeout, files(),
+          pinned(image.expand(combination)), services).toPayload());
+      checks.add(new Check(name(plainName(combination, image), combination, plainNames), job, optional));
     }
     return checks;
   }
 
   Stream<String> warnings() {
-    JsonPointer run = entry.pointer("run");
-    return document.joinedLines(run)
-        .map(style -> document.location(run) + ": YAML joins these lines into one command; for several, write run: |").stream();
-  }
-
-  private String script() {
-    if (entry.value("run").isContainerNode() || entry.value("run").isNull() || document.sourceText(entry.pointer("run")).isBlank()) {
-      throw entry.error("run", "must be a script, such as run: make test; for several lines, write run: |");
-    }
-    if (document.joinedLines(entry.pointer("run")).filter(style -> style == ScalarStyle.PLAIN).isPresent()) {
-      throw entry.error("run", "has several lines, which YAML would join into one command; write run: |");
-    }
-    return text(entry.pointer("run"));
+    return Stream.concat(Stream.of(entry.pointer("run")), new ServiceKeys(entry).scripts()).filter(script -> document.joinedLines(script).isPresent())
+        .map(script -> document.location(script) + ": YAML joins these lines into one command; for several, write "
+            + script.last().getMatchingProperty() + ": |");
   }
 
   private int integer(String key, int defaultValue, int min, int max) {
-    JsonNode value = entry.value(key);
-    if (!value.isMissingNode() && !(value.isIntegralNumber() && value.canConvertToInt() && value.asInt() >= min && value.asInt() <= max)) {
-      throw entry.error(key, "must be an integer from " + min + " to " + max);
+    return scalars.integer(entry.pointer(key), key + " of check " + entry.name(), defaultValue, min, max);
+  }
+
+  private MatrixTemplate imageTemplate() {
+    JsonNode image = entry.value("image");
+    if (!image.isMissingNode() && !image.isTextual()) {
+      throw entry.error("image", "must be a string, such as debian:12@sha256:HEX, or \"\" for none");
     }
-    return value.asInt(defaultValue);
+    return new MatrixTemplate(entry, "image", image.asText());
+  }
+
+  /** A tag can move, so a commit with only a tag would not determine what its checks run. */
+  private String pinned(String image) {
+    if (!image.isEmpty() && !RunSpec.PINNED_IMAGE.matcher(image).matches()) {
+      throw entry.error("image", "must be pinned by digest, as NAME[:TAG]@sha256:HEX with 64 hex digits, but is \"" + image
+          + "\"; docker pull NAME:TAG prints the digest, and so does podman images --digests");
+    }
+    return image;
   }
 
   private List<String> list(String key) {
@@ -124,7 +137,7 @@ final class RunKeys {
       throw entry.error(key, "must be a path or a list of paths, such as [src, \"*.toml\"]");
     }
     return pointers.stream().map(pointer -> {
-      String pattern = PathPatterns.normalize(text(pointer));
+      String pattern = PathPatterns.normalize(scalars.text(pointer));
       (key.equals("inputs") ? PathPatterns.inputProblem(pattern) : PathPatterns.problem(pattern)).ifPresent(problem -> {
         throw document.error(pointer, "the path " + pattern + " in " + key + " of check " + entry.name() + " " + problem);
       });
@@ -140,7 +153,8 @@ final class RunKeys {
       if (!variables.isMissingNode() && !variables.isObject()) {
         throw document.error(mapping, "env must be a mapping, such as {MODE: release}");
       }
-      variables.fieldNames().forEachRemaining(name -> env.put(variableName(name, mapping.appendProperty(name)), text(mapping.appendProperty(name))));
+      variables.fieldNames()
+          .forEachRemaining(name -> env.put(variableName(name, mapping.appendProperty(name)), scalars.text(mapping.appendProperty(name))));
     }
     return env;
   }
@@ -154,7 +168,7 @@ final class RunKeys {
     for (Map.Entry<String, JsonNode> axis : matrix.properties()) {
       JsonPointer pointer = entry.pointer("matrix").appendProperty(axis.getKey());
       String variable = variableName(axis.getKey(), pointer);
-      List<String> values = IntStream.range(0, axis.getValue().size()).mapToObj(index -> text(pointer.appendIndex(index))).distinct().toList();
+      List<String> values = IntStream.range(0, axis.getValue().size()).mapToObj(pointer::appendIndex).map(scalars::text).distinct().toList();
       if ((long) combinations.size() * values.size() > ChecksFile.MAX_CHECKS) {
         throw entry.error("matrix", "has more than " + ChecksFile.MAX_CHECKS + " combinations");
       }
@@ -170,22 +184,27 @@ final class RunKeys {
   }
 
   /** A name that had to be shortened, or that another combination also has, ends with a hash of the values. */
-  private String name(Map<String, String> combination, List<Map<String, String>> all) {
-    String name = plainName(combination);
-    if (name.length() <= MAX_NAME_LENGTH && all.stream().filter(other -> plainName(other).equals(name)).count() == 1) {
+  private String name(String name, Map<String, String> combination, List<String> plainNames) {
+    if (name.length() <= MAX_NAME_LENGTH && plainNames.stream().filter(name::equals).count() == 1) {
       return name;
     }
     String hash = "-" + Sha256.hex((entry.name() + "\0" + String.join("\0", combination.values())).getBytes(UTF_8)).substring(0, 8);
     return name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH - hash.length())) + hash;
   }
 
-  private String plainName(Map<String, String> combination) {
+  private String plainName(Map<String, String> combination, MatrixTemplate image) {
     StringBuilder name = new StringBuilder(entry.name());
-    for (String value : combination.values()) {
+    for (Map.Entry<String, String> variable : combination.entrySet()) {
+      String value = image.uses(variable.getKey()) ? withoutDigest(variable.getValue()) : variable.getValue();
       name.append(':');
       value.chars().forEach(c -> name.append(c < 128 && (Character.isLetterOrDigit(c) || c == '.' || c == '_') ? (char) c : '-'));
     }
     return name.toString();
+  }
+
+  /** A value that is only a digest keeps its first digits. */
+  private static String withoutDigest(String value) {
+    return DIGEST.matcher(value).replaceAll(DIGEST.matcher(value).matches() ? "$1" : "");
   }
 
   private String variableName(String name, JsonPointer pointer) {
@@ -193,16 +212,5 @@ final class RunKeys {
       throw document.error(pointer, name + " cannot be a variable: use letters, digits and _, but not AGWP_* or one of bash's read-only names");
     }
     return name;
-  }
-
-  /** Returns a scalar as it is written, so that 3.10 and 0755 stay what they are. */
-  private String text(JsonPointer pointer) {
-    if (document.root().at(pointer).isContainerNode() || document.sourceText(pointer).contains("\0")) {
-      throw document.error(pointer, "the value must be a string or a number, without U+0000");
-    }
-    if (document.lostExclamationMark(pointer)) {
-      throw document.error(pointer, "YAML would drop the ! at the start of this value; put the whole value in quotes");
-    }
-    return document.sourceText(pointer);
   }
 }

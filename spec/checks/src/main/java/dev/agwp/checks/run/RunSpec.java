@@ -63,7 +63,8 @@ public record RunSpec(String script, Map<String, String> env, List<String> secre
     }
 
     private boolean isValid() {
-      return NAME.matcher(name).matches() && timeoutSeconds > 0 && timeoutSeconds <= MAX_TIMEOUT_SECONDS;
+      return NAME.matcher(name).matches() && timeoutSeconds > 0 && timeoutSeconds <= MAX_TIMEOUT_SECONDS
+          && !(run + ready).contains("\0");
     }
   }
 

@@ -49,6 +49,15 @@ final class ChangedChecksTest {
     assertThat(changed.notRun().keySet()).extracting(Check::name).containsExactly("other-name", "other-queue", "later");
   }
 
+  @Test
+  void a_queue_from_a_matrix_gets_only_the_secrets_that_the_base_requests_in_that_queue() {
+    String file = "checks: {upload: {queue: ci-$OS, matrix: {OS: [%s]}, secrets: [TOKEN], run: %s}}";
+    ChangedChecks changed = ChangedChecks.between(parse(file.formatted("linux", "make")), parse(file.formatted("linux, release", "make all")));
+
+    assertThat(changed.checks()).extracting(Check::name).containsExactly("upload:linux");
+    assertThat(changed.notRun().values()).containsExactly("it needs the secret TOKEN, which the base does not request in queue ci-release");
+  }
+
   private static List<String> selected(String own) {
     return ChangedChecks.between(parse(BASE), parse(own)).checks().stream().map(Check::name).toList();
   }

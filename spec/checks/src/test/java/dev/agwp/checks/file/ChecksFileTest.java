@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agwp.attestation.Sha256;
+import dev.agwp.checks.run.RunSpec;
 import dev.agwp.spec.text.InvalidInputException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -95,6 +96,50 @@ final class ChecksFileTest {
   }
 
   @Test
+  void queue_and_image_use_matrix_values_and_names_omit_the_digest() {
+    String digest = "@sha256:" + "a".repeat(64);
+    List<Check> checks = read("""
+        defaults: {queue: "ci-${OS}-x", image: $IMAGE}
+        checks:
+          unit: {run: x, matrix: {OS: [linux, arm], IMAGE: [node:22DIGEST]}}
+          tag: {run: x, queue: ci, image: "debian@sha256:$HEX", matrix: {HEX: [OTHER]}}
+          host: {run: x, queue: $OS, image: "", matrix: {OS: [mac]}}
+        """.replace("DIGEST", digest).replace("OTHER", "b".repeat(64))).checks();
+
+    assertThat(checks).extracting(check -> check.name() + " " + check.queue() + " " + RunSpec.of(check.payload()).image()).containsExactly(
+        "unit:linux:node-22 ci-linux-x node:22" + digest, "unit:arm:node-22 ci-arm-x node:22" + digest,
+        "tag:bbbbbbbbbbbb ci debian@sha256:" + "b".repeat(64), "host:mac mac ");
+  }
+
+  @Test
+  void images_that_differ_only_in_their_digests_have_distinct_names_and_other_values_keep_their_digests() {
+    String matrix = "matrix: {V: [node@sha256:%s, node@sha256:%s]}".formatted("a".repeat(64), "b".repeat(64));
+
+    assertThat(read("checks: {a: {run: x, image: $V, " + matrix + "}}").checks()).extracting(Check::name).doesNotHaveDuplicates()
+        .allMatch(name -> name.matches("a:node-[0-9a-f]{8}"));
+    assertThat(read("checks: {a: {run: x, " + matrix + "}}").checks().get(0).name()).isEqualTo("a:node-sha256-" + "a".repeat(64));
+  }
+
+  @Test
+  void services_keep_their_order_and_extend_the_timeout_of_the_job() {
+    List<Check> checks = read("""
+        defaults:
+          retries: 1
+          services:
+            db: {run: postgres, ready: pg_isready, timeout_seconds: 100}
+            cache: {run: redis-server, ready: true}
+        checks:
+          unit: {run: x}
+          lint: {run: x, services: {}}
+        """).checks();
+
+    assertThat(RunSpec.of(checks.get(0).payload()).services())
+        .containsExactly(new RunSpec.Service("db", "postgres", "pg_isready", 100), new RunSpec.Service("cache", "redis-server", "true", 60));
+    assertThat(RunSpec.of(checks.get(1).payload()).services()).isEmpty();
+    assertThat(checks.get(0).fields().get("timeout_seconds").asInt()).isEqualTo(checks.get(1).fields().get("timeout_seconds").asInt() + 2 * 160);
+  }
+
+  @Test
   void folded_lines_get_a_warning() {
     ChecksFile file = read("checks:\n  a:\n    run: >\n      one\n      two\n  b:\n    run: >\n      one\n");
 
@@ -149,6 +194,19 @@ final class ChecksFileTest {
       checks:|  a: {run: x, env: {A: 1}, secrets: [A]} => 2: secrets of check a names A, which env or matrix also sets
       checks:|  a: {run: x, matrix: {A: []}} => 2: matrix of check a must map each variable to a list
       checks:|  a: {run: x, matrix: {A: [1]}}|  "a:1": {run: x} => 3: two checks are named a:1
+      checks:|  a:|    run: x|    image: node:22 => 4: image of check a must be pinned by digest
+      checks:|  a:|    run: x|    matrix: {V: [22]}|    image: node:$V => 5: image of check a must be pinned by digest
+      checks:|  a:|    run: x|    image: {name: node} => 4: image of check a must be a string
+      checks:|  a:|    run: x|    matrix: {OS: [a]}|    image: ${SO} => 5: image of check a uses $SO, but its matrix has only OS
+      defaults:|  queue: ci-$OS|checks:|  a: {run: x} => 2: queue of check a uses $OS, but the check has no matrix
+      checks:|  a:|    queue: $OS => 3: queue of check a uses $OS, but the check has no matrix
+      checks:|  a:|    run: x|    matrix: {OS: [a/b]}|    queue: $OS => 5: queue of check a must be 1 to 128 characters
+      checks:|  a:|    run: x|    services: [db] => 4: services of check a must be a mapping
+      checks:|  a:|    run: x|    services:|      db: {run: x} => 5: service db of check a needs both run and ready
+      checks:|  a:|    run: x|    services:|      d b: {run: x, ready: x} => 5: the service name "d b" must be
+      checks:|  a:|    run: x|    services:|      db:|        image: redis => 6: unknown key image in service db of check a; a service is a command
+      checks:|  a: {run: x, services: {db: {run: x, ready: ""}}} => 2: ready of service db of check a must be a script
+      checks:|  a: {run: x, services: {db: {run: x, ready: x, timeout_seconds: 0}}} => 2: timeout_seconds of service db of check a must be an integer
       checks:|  a: {run: x, optional: true} => 1: every check is optional
       checks:|  a: {run: x, optional: true}|  b: {run: x, after: [a]} => 3: check b needs the optional check a to pass
       checks:|  a: {queue: q, payload: {agwp_run_v1: {}}} => 2: payload of check a has a key that starts with agwp_run_

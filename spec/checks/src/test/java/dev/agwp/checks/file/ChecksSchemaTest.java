@@ -9,6 +9,7 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import dev.agwp.checks.run.RunSpec.Service;
 import dev.agwp.spec.Contract;
 import dev.agwp.spec.text.YamlDocument;
 import dev.agwp.testing.Checkout;
@@ -113,14 +114,36 @@ final class ChecksSchemaTest {
                 },
                 "artifacts": {"description": "Files to store, and to give to dependent checks.", "allOf": [{"$ref": "#/definitions/paths"}]},
                 "junit": {"description": "The JUnit XML files that the script writes.", "allOf": [{"$ref": "#/definitions/paths"}]},
+                "image": {
+                  "description": "The container image, pinned as NAME[:TAG]@sha256:HEX. It can use matrix variables. The worker must allow it.",
+                  "type": "string",
+                  "pattern": "^$|[$]|@sha256:[0-9a-f]{64}$"
+                },
+                "services": {
+                  "description": "Background commands in the check's sandbox. They start in order, and the script starts when all are ready.",
+                  "type": "object",
+                  "maxProperties": %d,
+                  "propertyNames": {"pattern": "^%s$"},
+                  "additionalProperties": {
+                    "type": "object",
+                    "required": ["run", "ready"],
+                    "additionalProperties": false,
+                    "properties": {
+                      "run": {"description": "A script that starts the service.", "type": ["string", "boolean"]},
+                      "ready": {"description": "A script that succeeds once the service can be used.", "type": ["string", "boolean"]},
+                      "timeout_seconds": {"description": "The time to become ready.", "type": "integer", "minimum": 1, "maximum": %d, "default": %d}
+                    }
+                  }
+                },
                 "retries": {"description": "Further tries after a failure.", "type": "integer", "minimum": 0, "maximum": 10, "default": 0},
                 "optional": {"description": "The check is reported, but does not decide the gate.", "type": "boolean", "default": false}
               }
             }
           }
-        }""".formatted(ChecksFile.MAX_CHECKS));
+        }""".formatted(ChecksFile.MAX_CHECKS, Service.MAX_COUNT, Service.NAME, Service.MAX_TIMEOUT_SECONDS, ServiceKeys.DEFAULT_TIMEOUT_SECONDS));
     ObjectNode fields = (ObjectNode) schema.at("/definitions/keys/properties");
     assertThat(fields.fieldNames()).toIterable().containsAll(RunKeys.KEYS);
+    assertThat(fields.at("/services/additionalProperties/properties").fieldNames()).toIterable().containsExactlyElementsOf(ServiceKeys.KEYS);
     Contract contract = Contract.load();
     contract.schema("EnqueueJobRequest").path("properties").properties().forEach(field -> {
       ObjectNode copy = field.getValue().deepCopy();
@@ -135,7 +158,8 @@ final class ChecksSchemaTest {
     fields.remove(CheckEntry.SET_BY_GATE);
     ((ObjectNode) fields.get("after")).put("description", "The names of the checks that must pass before this check runs.");
     ((ObjectNode) fields.get("labels")).put("maxItems", CheckEntry.MAX_LABELS).put("description", "Labels for filtering jobs.");
-    ((ObjectNode) fields.get("queue")).put("description", "The queue. A check with run defaults to checks.");
+    ((ObjectNode) fields.get("queue")).put("description", "The queue. A check with run defaults to checks, and can use matrix variables.")
+        .put("pattern", "^[A-Za-z0-9._:${}-]+$");
     ((ObjectNode) fields.get("timeout_seconds")).put("description", "How many seconds the check may run. A check with run defaults to 3600.");
     return schema;
   }

@@ -61,6 +61,13 @@ final class OwnChecksTest {
     assertThatThrownBy(() -> OwnChecks.validate(parse("a~~! b~c"), COMMIT)).hasMessageContaining("line 3 of the script of check unit");
   }
 
+  @Test
+  void the_scripts_of_a_service_must_not_hide_a_failure_either() {
+    ChecksFile file = ChecksFile.parse("checks: {unit: {run: x, services: {db: {run: x, ready: a && b; c}}}}".getBytes(UTF_8), "checks.yaml");
+
+    assertThatThrownBy(() -> OwnChecks.validate(file, COMMIT)).hasMessageContaining("line 1 of ready of service db of check unit");
+  }
+
   private static ChecksFile parse(String script) {
     String yaml = "checks:\n  unit:\n    run: |\n      " + script.replace("~", "\n      ") + "\n    checkout: [no-submodules, no-lfs]\n";
     return ChecksFile.parse(yaml.getBytes(UTF_8), "checks.yaml");

@@ -18,7 +18,8 @@ final class RunSpecTest {
   @Test
   void a_payload_is_read_as_it_was_written() throws IOException {
     RunSpec spec = new RunSpec("make", Map.of("A", "1"), List.of("TOKEN"), true, List.of("lfs"), 2, 60,
-        new RunSpec.Files(List.of(), List.of("dist"), List.of("*.xml"), List.of("build")), "registry.example:5000/ci/node:22@sha256:" + "a".repeat(64),
+        new RunSpec.Files(List.of(), List.of("dist"), List.of("*.xml"), List.of("build")),
+        "registry.example:5000/ci/node:22@sha256:" + "a".repeat(64),
         List.of(new RunSpec.Service("db", "serve", "probe", 60), new RunSpec.Service("cache", "serve", "probe", 5)));
 
     assertThat(RunSpec.of(JSON.readTree(spec.toPayload().toString()))).isEqualTo(spec);

@@ -115,7 +115,7 @@ public final class CheckRunner {
       // If the tools change while the script runs, the result must not count for the new ones.
       Map<String, Object> execution = execution(job, files, tries);
       toolchain.ifPresent(tools -> execution.put("toolchain", tools.fingerprint(variables)));
-      OptionalInt status = launcher.run(workspace, spec.network(), variables, Duration.ofSeconds(spec.timeoutSeconds()), job.log());
+      OptionalInt status = launcher.run(workspace, job, variables);
       boolean scriptPassed = status.orElse(1) == 0;
       CheckOutputs outputs = new CheckOutputs(job, workspace, variables, scriptPassed);
       boolean passed = scriptPassed && outputs.problem().isEmpty();

@@ -12,10 +12,13 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Runs the script of a workspace once, in a sandbox. */
@@ -25,6 +28,10 @@ final class ScriptLauncher {
   private static final Duration READ_TO_END = Duration.ofSeconds(5);
   /** The launcher's own grace period ends a little later than the worker's. */
   private static final Duration EXIT_MARGIN = Duration.ofSeconds(2);
+  /** Without a sandbox, a service needs some time to release what outlives its process, such as shared memory. */
+  private static final Duration SERVICE_GRACE = Duration.ofSeconds(2);
+  /** A launcher whose script has ended exits immediately, unless the machine is overloaded. */
+  private static final Duration LAUNCHER_EXIT = Duration.ofSeconds(30);
   /** The statuses after SIGHUP, SIGINT and SIGTERM. */
   private static final Set<Integer> STOP_SIGNALS = Set.of(129, 130, 143);
 
@@ -37,6 +44,28 @@ final class ScriptLauncher {
   }
 
   /**
+   * Runs the script of a check after its services, and returns the script's exit status, or nothing after a timeout.
+   *
+   * @throws SetupException also if a service does not start
+   */
+  OptionalInt run(Workspace workspace, CheckJob job, Map<String, String> variables) throws IOException, SetupException, InterruptedException {
+    boolean network = job.spec().network();
+    Duration timeout = Duration.ofSeconds(job.spec().timeoutSeconds());
+    if (job.spec().services().isEmpty()) {
+      return run(workspace, network, variables, timeout, job.log());
+    }
+    Map<String, String> extended = new LinkedHashMap<>(variables);
+    extended.put("AGWP_TMPDIR", (sandbox.isolates() ? Workspace.TMP : workspace.tmp()).toString());
+    try (Services services = new Services(job, !sandbox.isolates() || (network && sandbox.sharesNetwork()))) {
+      OptionalInt status = launch(workspace, network, extended, timeout, services.scriptOutput(), Optional.of(services));
+      if (status.orElse(1) != 0) {
+        services.scriptFailed();
+      }
+      return status;
+    }
+  }
+
+  /**
    * Returns the script's exit status, or nothing after a timeout. No process of the script is left when this method ends.
    *
    * @throws IOException if the sandbox did not start the script
@@ -44,6 +73,11 @@ final class ScriptLauncher {
    */
   OptionalInt run(Workspace workspace, boolean network, Map<String, String> variables, Duration timeout, OutputStream log)
       throws IOException, SetupException, InterruptedException {
+    return launch(workspace, network, variables, timeout, log, Optional.empty());
+  }
+
+  private OptionalInt launch(Workspace workspace, boolean network, Map<String, String> variables, Duration timeout, OutputStream log,
+      Optional<Services> services) throws IOException, SetupException, InterruptedException {
     StartMarker output = new StartMarker(log);
     List<String> launcher = new ArrayList<>(List.of("bash", "-c", LAUNCHER, "launcher", output.text()));
     launcher.addAll(sandbox.isolates() ? List.of(Sandbox.CHECKOUT.toString(), Sandbox.SCRIPT.toString(), String.valueOf(killGrace.toMillis() / 100))
@@ -53,36 +87,62 @@ final class ScriptLauncher {
         builder -> {
           GitCheckout.enter(workspace.tmp(), builder);
           sandbox.restrict(builder.environment());
+          builder.redirectErrorStream(services.isEmpty());
         });
-    Thread reader = process.outputReader(output);
+    LauncherCommands commands = new LauncherCommands(process.stdin(), output);
+    List<Thread> readers =
+        Stream.concat(Stream.of(process.outputReader(output)), services.stream().map(any -> process.errorReader(commands))).toList();
+    Optional<SetupException> serviceFailure = Optional.empty();
     OptionalInt status = OptionalInt.empty();
     Runnable disconnect = () -> {};
     try (process) {
-      reader.start();
+      readers.forEach(Thread::start);
       if (network && !sandbox.sharesNetwork()) {
         disconnect = connect(process, workspace);
       }
-      sendVariables(process.stdin(), sandbox.variables(workspace), variables);
+      sendVariables(process.stdin(), services.isPresent(), sandbox.variables(workspace), variables);
       try {
-        status = process.waitFor(timeout);
+        status = services.isPresent() ? runWithServices(process, commands, services.get(), timeout) : process.waitFor(timeout);
+      } catch (SetupException failure) {
+        serviceFailure = Optional.of(failure);
       } finally {
         if (status.isEmpty() && sandbox.isolates()) {
           stop(process, workspace);
         }
+        if (services.isPresent()) {
+          closeInput(process);
+          process.close(SERVICE_GRACE);
+        }
       }
     } finally {
       disconnect.run();
-      reader.join(READ_TO_END.toMillis());
+      for (Thread reader : readers) {
+        reader.join(READ_TO_END.toMillis());
+      }
       output.detach();
     }
     if (!output.hasStarted()) {
       throw new IOException(output.diagnostics().isEmpty() ? "it ended without a message" : output.diagnostics());
+    }
+    if (serviceFailure.isPresent()) {
+      throw serviceFailure.get();
     }
     if (ProcessTree.hasOwnSession() ? STOP_SIGNALS.contains(status.orElse(0)) : status.orElse(0) != 0) {
       // A supervisor that signals every process may reach the worker later. The worker then releases the job instead of failing it.
       Thread.sleep(EXIT_MARGIN.toMillis());
     }
     return status;
+  }
+
+  private static OptionalInt runWithServices(ProcessTree process, LauncherCommands commands, Services services, Duration timeout)
+      throws SetupException, IOException, InterruptedException {
+    CompletableFuture<?> exit = process.process().onExit();
+    services.start(commands, exit);
+    if (!services.runScript(commands, exit, timeout)) {
+      return OptionalInt.empty();
+    }
+    closeInput(process);
+    return process.waitFor(LAUNCHER_EXIT);
   }
 
   /** The launcher waits for its variables, so the script cannot use the network before this method has restricted it. */
@@ -97,8 +157,8 @@ final class ScriptLauncher {
     }
   }
 
-  private static void sendVariables(OutputStream input, Map<String, String> defaults, Map<String, String> variables) {
-    StringBuilder records = new StringBuilder();
+  private static void sendVariables(OutputStream input, boolean hasServices, Map<String, String> defaults, Map<String, String> variables) {
+    StringBuilder records = new StringBuilder(hasServices ? "services\0" : "\0");
     Stream.of(defaults, variables).forEach(each -> each.forEach((name, value) -> records.append(name).append('=').append(value).append('\0')));
     try {
       input.write(records.append('\0').toString().getBytes(UTF_8));
@@ -112,14 +172,20 @@ final class ScriptLauncher {
   private void stop(ProcessTree process, Workspace workspace) throws InterruptedException {
     boolean ended = false;
     try {
-      process.stdin().close();
+      closeInput(process);
       ended = process.waitFor(killGrace.plus(EXIT_MARGIN)).isPresent();
-    } catch (IOException exited) {
-      // The launcher no longer reads its input.
     } finally {
       if (!ended) {
         sandbox.kill(workspace);
       }
+    }
+  }
+
+  private static void closeInput(ProcessTree process) {
+    try {
+      process.stdin().close();
+    } catch (IOException exited) {
+      // The launcher no longer reads its input.
     }
   }
 

@@ -118,7 +118,16 @@ public final class ProcessTree implements AutoCloseable {
 
   /** Returns a thread, not yet started, that copies the output to the sink and then closes the sink. */
   public Thread outputReader(OutputStream sink) {
-    Thread reader = new Thread(() -> copy(stdout(), sink), "ag-worker-stdout");
+    return reader(stdout(), sink, "ag-worker-stdout");
+  }
+
+  /** As {@link #outputReader}, for a command whose standard error is not redirected. */
+  public Thread errorReader(OutputStream sink) {
+    return reader(process.getErrorStream(), sink, "ag-worker-stderr");
+  }
+
+  private static Thread reader(InputStream source, OutputStream sink, String name) {
+    Thread reader = new Thread(() -> copy(source, sink), name);
     reader.setDaemon(true);
     return reader;
   }
@@ -154,12 +163,17 @@ public final class ProcessTree implements AutoCloseable {
 
   /** Ends what is left of the tree: asked first, killed soon after. */
   @Override
-  public synchronized void close() {
+  public void close() {
+    close(killGrace);
+  }
+
+  /** As {@link #close()}, but the other processes get at most this much of the grace period after the command itself has exited. */
+  public synchronized void close(Duration afterCommand) {
     if (killed) {
       return;
     }
     killed = true;
-    new TreeKiller(mark, process.toHandle()).kill(killGrace);
+    new TreeKiller(mark, process.toHandle()).kill(killGrace, afterCommand);
     Watchdog.forget(mark);
   }
 

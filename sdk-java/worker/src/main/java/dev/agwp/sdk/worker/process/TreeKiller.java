@@ -51,6 +51,11 @@ final class TreeKiller {
 
   /** Sends SIGTERM, and SIGKILL after the grace period. */
   void kill(Duration killGrace) {
+    kill(killGrace, killGrace);
+  }
+
+  /** As {@link #kill(Duration)}, but the grace period lasts at most {@code afterCommand} beyond the exit of the command itself. */
+  void kill(Duration killGrace, Duration afterCommand) {
     Set<ProcessHandle> found = new LinkedHashSet<>(command.stream().toList());
     lookFor(found);
     // The group as one, since no search is as fast as a fork. And each once: many take a second signal for an order to leave out their cleaning up.
@@ -60,7 +65,9 @@ final class TreeKiller {
       return;
     }
     found.stream().filter(each -> !isAsked || ALL_ARE_SEEN && !isLed(each, STAT_GROUP)).forEach(ProcessHandle::destroy);
-    waitUntilGone(found, after(killGrace.toMillis()));
+    long graceEndNanos = after(killGrace.toMillis());
+    waitUntilGone(Set.copyOf(command.stream().toList()), graceEndNanos);
+    waitUntilGone(found, System.nanoTime() + Math.min(graceEndNanos - System.nanoTime(), afterCommand.toNanos()));
     groupSignalled("KILL");
     found.forEach(ProcessHandle::destroyForcibly);
     // They may start others until the last moment.
