@@ -11,6 +11,7 @@ import dev.agwp.app.admin.TokenCommand;
 import dev.agwp.app.configuration.Configuration;
 import dev.agwp.app.direct.DatabaseDoctor;
 import dev.agwp.app.direct.DirectOption;
+import dev.agwp.app.gatesetup.GateSetupCommand;
 import dev.agwp.app.relay.RelayCommand;
 import dev.agwp.app.serve.ServeCommand;
 import dev.agwp.app.serve.TrainCommand;
@@ -39,10 +40,10 @@ import picocli.CommandLine.Spec;
     versionProvider = Version.class,
     description = "Runs and administers an AGWP job server on SQLite or PostgreSQL.")
 public final class Main implements Runnable {
-  private static final List<Class<?>> COMMANDS = List.of(ServeCommand.class, TokenCommand.class, KeyCommand.class, AttestationCommand.class,
-      AuditCommand.class, MigrateCommand.class, RestoredCommand.class, ArchiveCommand.class, IndexCommand.class, JobsCommand.class,
-      QueuesCommand.class, SchedulesCommand.class, WebhooksCommand.class, LeasesCommand.class, WorkersCommand.class, DatabaseDoctor.class,
-      TrainCommand.class, RelayCommand.class, CompletionCommand.class);
+  private static final List<Class<?>> COMMANDS = List.of(ServeCommand.class, TokenCommand.class, KeyCommand.class, GateSetupCommand.class,
+      AttestationCommand.class, AuditCommand.class, MigrateCommand.class, RestoredCommand.class, ArchiveCommand.class, IndexCommand.class,
+      JobsCommand.class, QueuesCommand.class, SchedulesCommand.class, WebhooksCommand.class, LeasesCommand.class, WorkersCommand.class,
+      DatabaseDoctor.class, TrainCommand.class, RelayCommand.class, CompletionCommand.class);
 
   @Spec
   private CommandSpec command;

@@ -23,8 +23,13 @@ public final class OneCaller implements ContainerRequestFilter {
 
   /** @param account of the operating system, which the audit log names */
   public OneCaller(String account) {
+    caller = callerOf(account);
+  }
+
+  /** Returns the caller for an account of the operating system that uses the database directly. */
+  public static Caller callerOf(String account) {
     String principal = "db:" + account;
-    caller = new Caller(Names.isPrincipal(principal) ? principal : "db:unknown", Set.of(Scope.values()), NamePatterns.ALL);
+    return new Caller(Names.isPrincipal(principal) ? principal : "db:unknown", Set.of(Scope.values()), NamePatterns.ALL);
   }
 
   public String token() {

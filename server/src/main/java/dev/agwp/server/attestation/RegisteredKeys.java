@@ -4,6 +4,7 @@ import dev.agwp.attestation.VerificationKey;
 import dev.agwp.server.audit.AuditLog;
 import dev.agwp.server.audit.AuditMapper;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.Transaction;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.Event.Field;
 import dev.agwp.spec.audit.EventKind;
@@ -28,25 +29,24 @@ public final class RegisteredKeys {
    * @throws IllegalArgumentException when it is another's or was revoked, or the principal has as many as it may
    */
   public void add(String principal, VerificationKey key) {
+    database.inTransaction(tx -> add(tx, principal, key));
+  }
+
+  /** As {@link #add(String, VerificationKey)}, in the caller's transaction, for which other additions wait. Returns whether the key is new. */
+  public static boolean add(Transaction tx, String principal, VerificationKey key) {
     if (!PRINCIPAL.matcher(principal).matches()) {
       throw new IllegalArgumentException("the principal must be 1..256 printable ASCII characters without spaces");
     }
-    int added = database.inTransaction(tx -> {
-      if (database.hasReplicas()) {
-        KeyMapper.of(tx).lockToAdd();
-      }
-      int stored = KeyMapper.of(tx).add(key.id(), principal, key.der(), KEYS_OF_PRINCIPAL_MAX);
-      if (stored == 1) {
-        AuditLog.add(tx, Event.of(EventKind.KEY_ADDED, AuditMapper.of(tx).now())
-            .with(Field.SUBJECT, key.id())
-            .with(Field.DETAIL, "principal=" + principal));
-      }
-      return stored;
-    });
-    if (added == 1) {
-      return;
+    if (tx.hasReplicas()) {
+      KeyMapper.of(tx).lockToAdd();
     }
-    KeyRow known = find(key.id());
+    if (KeyMapper.of(tx).add(key.id(), principal, key.der(), KEYS_OF_PRINCIPAL_MAX) == 1) {
+      AuditLog.add(tx, Event.of(EventKind.KEY_ADDED, AuditMapper.of(tx).now())
+          .with(Field.SUBJECT, key.id())
+          .with(Field.DETAIL, "principal=" + principal));
+      return true;
+    }
+    KeyRow known = KeyMapper.of(tx).find(key.id());
     if (known == null) {
       throw new IllegalArgumentException(principal + " has " + KEYS_OF_PRINCIPAL_MAX + " keys that are not revoked; revoke one first");
     }
@@ -57,6 +57,7 @@ public final class RegisteredKeys {
       throw new IllegalArgumentException("the key " + key.id() + " belongs to the principal " + known.principal()
           + "; a key can have only one principal");
     }
+    return false;
   }
 
   private KeyRow find(String keyId) {

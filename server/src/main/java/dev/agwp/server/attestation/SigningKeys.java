@@ -6,17 +6,18 @@ import dev.agwp.attestation.VerificationKey;
 import dev.agwp.server.request.Deadline;
 import dev.agwp.server.storage.Database;
 import dev.agwp.server.waiting.SingleFlight;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The keys that sign for principals, as they were at most a second ago. So a new key counts after a second; a revoked one is refused at
  * once, by the UPDATE that ends the job.
  */
 public final class SigningKeys {
-  private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /** How long a server may not know a new key. */
+  public static final Duration MAX_AGE = Duration.ofSeconds(1);
 
   private final Database database;
   /** By their ids, and only those that were asked for: to check one takes long, and there may be one for each machine. */
@@ -33,7 +34,7 @@ public final class SigningKeys {
   /** Those of one principal that are not revoked. */
   public List<VerificationKey> of(Deadline deadline, String principal) {
     Known keys = known;
-    if (keys == null || System.nanoTime() - keys.readNanos() > FRESH_NANOS) {
+    if (keys == null || System.nanoTime() - keys.readNanos() > MAX_AGE.toNanos()) {
       keys = reads.share(database, () -> read(deadline));
     }
     return keys.byPrincipal().getOrDefault(principal, List.of()).stream()

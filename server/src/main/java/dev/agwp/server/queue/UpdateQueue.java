@@ -13,6 +13,7 @@ import dev.agwp.server.queue.fair.FairSettings;
 import dev.agwp.server.queue.fair.KeyIndex;
 import dev.agwp.server.request.RequestContext;
 import dev.agwp.server.storage.Database;
+import dev.agwp.server.storage.Transaction;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.Event.Field;
 import dev.agwp.spec.audit.EventKind;
@@ -26,6 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /** updateQueue: pauses or resumes a queue, says what calls for its jobs must carry, and how long they are kept once they ended. */
 public final class UpdateQueue {
+  /** The attestation policy that accepts only results signed with a registered key. */
+  public static final String SIGNED = "signed";
   private static final Logger LOG = LoggerFactory.getLogger(UpdateQueue.class);
 
   private final Database database;
@@ -71,20 +74,31 @@ public final class UpdateQueue {
       if (FairSettings.areIn(request)) {
         FairSettings.change(tx, name, request);
       }
-      Queue changed = ReadQueues.one(tx, name);
-      AuditLog.add(tx, Event.of(EventKind.QUEUE_UPDATED, AuditMapper.of(tx).now())
-          .with(Field.PRINCIPAL, caller.principal())
-          .with(Field.QUEUE, name)
-          .with(Field.DETAIL, "paused=" + changed.getPaused() + " require_fencing=" + changed.getRequireFencing()
-              + " attestation=" + changed.getAttestation() + others(changed))
-          .with(Field.REQUEST_ID, caller.requestId()));
-      return changed;
+      return audited(tx, caller, name);
     });
     if (!queue.getPaused()) {
       signals.mayBeClaimable(name);
     }
     boolean holdsBack = limits || Boolean.TRUE.equals(request.getPaused());
     return holdsBack && database.hasReplicas() ? countedAfterClaims(context, queue) : queue;
+  }
+
+  /** Creates the queue if necessary, and requires signed attestations, in the caller's transaction. Other settings stay as they are. */
+  public static void requireSigned(Transaction tx, Caller caller, String name) {
+    QueueMapper.of(tx).ensure(Set.of(name));
+    QueueMapper.of(tx).change(name, new UpdateQueueRequest(), SIGNED);
+    audited(tx, caller, name);
+  }
+
+  private static Queue audited(Transaction tx, Caller caller, String name) {
+    Queue changed = ReadQueues.one(tx, name);
+    AuditLog.add(tx, Event.of(EventKind.QUEUE_UPDATED, AuditMapper.of(tx).now())
+        .with(Field.PRINCIPAL, caller.principal())
+        .with(Field.QUEUE, name)
+        .with(Field.DETAIL, "paused=" + changed.getPaused() + " require_fencing=" + changed.getRequireFencing()
+            + " attestation=" + changed.getAttestation() + others(changed))
+        .with(Field.REQUEST_ID, caller.requestId()));
+    return changed;
   }
 
   private Queue countedAfterClaims(RequestContext context, Queue queue) {

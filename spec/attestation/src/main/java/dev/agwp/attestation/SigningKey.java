@@ -2,6 +2,7 @@ package dev.agwp.attestation;
 
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
+import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.spec.InvalidKeySpecException;
@@ -46,6 +47,15 @@ public final class SigningKey {
       }
     }
     throw new IllegalArgumentException("this is not an Ed25519 or an ECDSA P-256 key in PKCS#8 format");
+  }
+
+  /** Generates an Ed25519 key, and returns the text of its PEM file, which {@link #ofPem} reads. */
+  public static String generatePem() {
+    try {
+      return Pem.text("PRIVATE KEY", KeyPairGenerator.getInstance(KeyKind.ED25519.keyAlgorithm).generateKeyPair().getPrivate().getEncoded());
+    } catch (GeneralSecurityException everyJdkHasIt) {
+      throw new IllegalStateException(everyJdkHasIt);
+    }
   }
 
   /** That of the public half. */

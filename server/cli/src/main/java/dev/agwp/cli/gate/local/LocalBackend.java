@@ -7,6 +7,7 @@ import dev.agwp.cli.client.Server;
 import dev.agwp.cli.gate.GateBackend;
 import dev.agwp.sdk.AgwpException;
 import dev.agwp.spec.text.InvalidInputException;
+import dev.agwp.spec.text.ShellWords;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.FileChannel;
@@ -110,7 +111,7 @@ public final class LocalBackend implements GateBackend {
 
   private String databaseOption() {
     String url = "jdbc:sqlite:" + relative(LocalServer.DATABASE);
-    return "--db " + (url.matches("[\\w:./-]+") ? url : "'" + url.replace("'", "'\\''") + "'");
+    return "--db " + ShellWords.quote(url);
   }
 
   private Path relative(String file) {
