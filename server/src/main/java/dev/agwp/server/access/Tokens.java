@@ -9,6 +9,7 @@ import dev.agwp.server.storage.Transaction;
 import dev.agwp.spec.audit.Event;
 import dev.agwp.spec.audit.Event.Field;
 import dev.agwp.spec.audit.EventKind;
+import jakarta.annotation.Nullable;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -39,7 +40,7 @@ public final class Tokens {
   }
 
   /** As {@link #create}, for a generated token and in the caller's transaction. Returns the number of stored rows. */
-  public static int add(Transaction tx, String text, String principal, Collection<Scope> scopes, NamePatterns queues, Duration lifetime) {
+  public static int add(Transaction tx, String text, String principal, Collection<Scope> scopes, NamePatterns queues, @Nullable Duration lifetime) {
     TokenText token = TokenText.parse(text);
     List<String> words = scopes.stream().distinct().sorted().map(Scope::word).toList();
     String ofQueues = TokenRow.text(queues.patterns());

@@ -163,7 +163,7 @@ final class GateSetupCommandTest {
 
   private Api.Answer complete(Api worker, String job, String directory) throws IOException {
     String envelope = signer(directory).signed(Signer.statement("ab".repeat(32), job, 1));
-    return worker.call("complete", job, "w", "\"outcome\": \"passed\"", "\"fencing_token\": 1", Signer.enveloped(envelope));
+    return worker.call("complete", job, "w", "\"fencing_token\": 1", Signer.enveloped(envelope));
   }
 
   private Signer signer(String directory) throws IOException {
