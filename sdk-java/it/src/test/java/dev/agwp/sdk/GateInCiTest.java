@@ -260,7 +260,10 @@ final class GateInCiTest {
       ListJobsQuery checks = new ListJobsQuery().queue(queue);
       github.lifetimeSeconds = 2;
       github.scopes = "enqueue read";
+      github.status = 503;
       Process shell = start(oidcAction(server, audience, github.environment()));
+      await().atMost(Duration.ofMinutes(1)).until(() -> github.requests.get() >= 2);
+      github.status = 200;
       await().atMost(Duration.ofMinutes(1)).until(() -> client.listJobs(checks).getJobs().size() == 2);
       github.status = 503;
       awaitRequests(github, 2);

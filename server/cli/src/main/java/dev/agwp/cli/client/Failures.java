@@ -45,6 +45,9 @@ final class Failures {
 
   static CallFailed explain(Server server, AgwpException failure) {
     Failures failures = new Failures(server, failure);
+    if (failures.causes.get(failures.causes.size() - 1) instanceof CallFailed fromTokenSource) {
+      return fromTokenSource;
+    }
     return failure.isFromServer() ? failures.rejection() : CallFailed.withoutAnswer(failures.noResponse());
   }
 
@@ -69,10 +72,6 @@ final class Failures {
 
   private String noResponse() {
     Throwable root = causes.get(causes.size() - 1);
-    if (root instanceof CallFailed) {
-      // From the token's source.
-      return String.valueOf(root.getMessage());
-    }
     if (failure.getCause() instanceof UncheckedIOException) {
       return "--token-file no longer contains a token; create one with agwp-server token create.";
     }

@@ -12,7 +12,9 @@ import picocli.CommandLine.Spec;
 /** The option with which a long-running command waits out a restart of the server or the database. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields.
 public final class Retries {
-  @Option(names = "--retry-for", paramLabel = "DURATION", converter = DurationOption.class, defaultValue = "2m",
+  static final int DEFAULT_MINUTES = 2;
+
+  @Option(names = "--retry-for", paramLabel = "DURATION", converter = DurationOption.class, defaultValue = DEFAULT_MINUTES + "m",
       description = "How long to retry if the server becomes unavailable or stops responding (default: ${DEFAULT-VALUE}).")
   private Duration limit;
 

@@ -2,6 +2,7 @@ package dev.agwp.cli.client;
 
 import dev.agwp.sdk.worker.ServerOptions;
 import java.net.URI;
+import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -34,7 +35,7 @@ public final class ServerOption extends ServerOptions {
     // Reports an unencrypted URL first: granting the permission would not help.
     build(builder().token(() -> "")).close();
     return new GitHubOidcToken(required("ACTIONS_ID_TOKEN_REQUEST_URL"), required("ACTIONS_ID_TOKEN_REQUEST_TOKEN"), audience,
-        command().commandLine().getErr())::current;
+        Duration.ofMinutes(Retries.DEFAULT_MINUTES), command().commandLine().getErr())::current;
   }
 
   private String required(String name) {
