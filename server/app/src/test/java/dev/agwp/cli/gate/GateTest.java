@@ -13,6 +13,7 @@ import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
 import dev.agwp.server.testing.faults.Gateway;
 import dev.agwp.testing.CiTier;
+import dev.agwp.testing.Thorough;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
@@ -345,6 +347,103 @@ final class GateTest {
   }
 
   @Test
+  void partial_run_has_the_dependencies_and_no_report_says_that_the_commit_passed() throws IOException, XPathExpressionException {
+    Path junit = directory.resolve("junit.xml");
+    Path markdown = directory.resolve("summary.md");
+    Gate plan = gate(CHAIN, "--only", "unit", "--plan");
+    assertThat(plan.status()).isZero();
+    assertThat(plan.out.toString()).containsPattern("lint +run").containsPattern("pack +skip +not selected by --only");
+
+    Gate gate = gate(CHAIN, "--only", "unit", "--json", "--junit", junit.toString(), "--markdown", markdown.toString());
+    pass("lint", "unit");
+
+    assertThat(gate.status()).isZero();
+    assertThat(jobs()).hasSize(2);
+    assertThat(gate.err.toString())
+        .endsWith("Partial run for commit abababababab: 2 checks passed. 1 check was not selected. Only a gate without --only decides the commit.\n");
+    JsonNode report = Json.MAPPER.readTree(gate.out.toString());
+    assertThat(report.get("decision").asText() + report.get("only") + report.get("not_selected")).isEqualTo("partial[\"unit\"][\"pack\"]");
+    assertThat(xpath(junit, "//testsuite/@name")).isEqualTo("agwp gate, partial run");
+    assertThat(xpath(junit, "//testcase[@name='pack']/skipped")).isEqualTo("not run: not selected by --only");
+    assertThat(Files.readString(markdown)).startsWith("### Partial run for ").contains("1 check was not selected.");
+    assertThat(api.get("/v1/gates").ok().get("gates")).isEmpty();
+  }
+
+  @Test
+  void partial_run_of_every_check_neither_joins_nor_cancels_nor_decides_a_gate() throws IOException {
+    String checks = "checks: {unit: {queue: ci}}";
+    Gate full = gate(checks, "--supersede", "pull/7");
+    JsonNode unit = claim("unit");
+
+    assertThat(gate(checks, "--only", "unit", "--timeout", "2s").status()).isEqualTo(2);
+    Gate partial = gate(checks, "--only", "unit", "--rerun-failed");
+    pass("unit");
+
+    assertThat(partial.status()).isZero();
+    assertThat(partial.out.toString()).contains("Partial run for commit").doesNotContain("Gate passed");
+    assertThat(api.get("/v1/gates").ok().findValuesAsText("decision")).containsExactly("running");
+    complete(unit, "failed");
+    assertThat(full.status()).isOne();
+  }
+
+  @Test
+  void selected_check_decides_the_exit_status_although_it_is_optional() throws IOException {
+    Gate gate = gate("checks: {unit: {queue: ci}, style: {queue: ci, optional: true}}", "--only", "style");
+    complete(claim("style"), "failed");
+
+    assertThat(gate.status()).isOne();
+    assertThat(gate.out.toString()).contains("Partial run failed for commit abababababab. Failed: style.");
+  }
+
+  @Test
+  void partial_run_rejects_an_unknown_name_and_the_options_of_a_full_gate() throws IOException {
+    Gate unknown = gate(CHAIN, "--only", "lint", "--only", "unti");
+    assertThat(unknown.status()).isEqualTo(2);
+    assertThat(unknown.err.toString()).contains("\"unti\", which is not a check", "did you mean unit?");
+
+    for (String option : List.of("--attestations=" + directory.resolve("out"), "--notes", "--push-notes=origin", "--supersede=pull/7")) {
+      Gate gate = gate(CHAIN, "--only", "lint", option);
+      assertThat(gate.status()).isEqualTo(2);
+      assertThat(gate.err.toString()).contains(option.replaceFirst("=.*", "") + " cannot be combined with --only");
+    }
+    assertThat(jobs()).isEmpty();
+  }
+
+  @Test
+  @Thorough
+  void matrices_with_more_dependencies_than_one_batch_allows_are_enqueued_in_several() throws IOException {
+    Gate gate = gate(matrices(101, 100, ""));
+    gate.awaitOutput("Enqueued 201 checks");
+
+    List<JsonNode> jobs = jobs();
+    List<String> builds = jobs.stream().filter(job -> !job.has("after")).map(job -> job.get("job_id").asText()).toList();
+    assertThat(builds).hasSize(101);
+    assertThat(jobs).filteredOn(job -> job.has("after")).hasSize(100)
+        .allSatisfy(job -> assertThat(job.get("after").valueStream().map(JsonNode::asText)).containsExactlyInAnyOrderElementsOf(builds));
+    builds.forEach(id -> api.cancel(id).ok());
+    assertThat(gate.status()).isEqualTo(2);
+  }
+
+  @Test
+  @Thorough
+  void invalid_check_in_a_later_batch_cancels_the_earlier_batch() throws IOException {
+    Gate gate = gate(matrices(101, 100, "") + "  last: {run: make, max_attempts: 0}\n");
+
+    assertThat(gate.status()).isEqualTo(2);
+    assertThat(gate.out.toString()).contains(".yaml:5: last.max_attempts must be");
+    assertThat(jobs()).extracting(job -> job.get("state").asText()).containsOnly("cancelled");
+  }
+
+  @Test
+  void gate_that_exceeds_the_body_limit_names_its_check_and_enqueues_nothing() throws IOException {
+    Gate gate = gate(matrices(500, 500, "-with-a-long-name"));
+
+    assertThat(gate.status()).isEqualTo(2);
+    assertThat(gate.err.toString()).containsPattern("\\.yaml:4: with check test:\\d+, the gate exceeds").contains("its 500 dependencies");
+    assertThat(jobs()).isEmpty();
+  }
+
+  @Test
   void bad_input_enqueues_nothing() throws IOException {
     Gate unknownKey = gate("checks:\n  a: {queue: ci}\n  b: {queue: ci, needs: [a]}\n");
     assertThat(unknownKey.status()).isEqualTo(2);
@@ -488,8 +587,17 @@ final class GateTest {
         .ok();
   }
 
+  private static String matrices(int builds, int tests, String buildSuffix) {
+    return """
+        defaults: {queue: ci, checkout: [no-submodules, no-lfs]}
+        checks:
+          build%s: {run: make, matrix: {N: %s}}
+          test: {run: make test, after: [build%s], matrix: {N: %s}}
+        """.formatted(buildSuffix, IntStream.range(0, builds).boxed().toList(), buildSuffix, IntStream.range(0, tests).boxed().toList());
+  }
+
   private List<JsonNode> jobs() {
-    return api.get("/v1/jobs").ok().get("jobs").valueStream().toList();
+    return api.get("/v1/jobs?page_size=1000").ok().get("jobs").valueStream().toList();
   }
 
   private static String xpath(Path file, String expression) throws XPathExpressionException {

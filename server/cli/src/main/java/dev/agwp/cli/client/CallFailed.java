@@ -21,6 +21,10 @@ public final class CallFailed extends RuntimeException {
     return status == 0;
   }
 
+  public boolean isInvalid() {
+    return status == 400;
+  }
+
   public boolean isNotFound() {
     return status == 404;
   }

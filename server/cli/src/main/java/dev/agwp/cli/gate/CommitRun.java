@@ -6,6 +6,7 @@ import dev.agwp.checks.file.RequiredChecks;
 import dev.agwp.cli.gate.report.CommitResult;
 import dev.agwp.cli.gate.report.GateDisplay;
 import dev.agwp.cli.gate.report.GateResult;
+import dev.agwp.spec.text.InvalidInputException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -16,7 +17,9 @@ public final class CommitRun {
   private final Function<List<Check>, GateDisplay> displays;
   private GateDisplay display;
 
+  /** Throws {@link InvalidInputException} if the server would reject one of the gates for its size. */
   public CommitRun(RequiredChecks required, Function<List<Check>, GateDisplay> displays) {
+    RequestSizes.validate(required);
     this.required = required;
     this.displays = displays;
     this.display = displays.apply(List.of());

@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +54,8 @@ import picocli.CommandLine.Parameters;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields.
 public final class GateCommand extends RemoteCommand {
   public static final int NO_DECISION = 2;
+  /** The options that keep proof of a commit, or cancel other gates. */
+  private static final List<String> FULL_GATE_OPTIONS = List.of("--attestations", "--notes", "--push-notes", "--supersede");
 
   @Parameters(paramLabel = "FILE", arity = "0..1",
       description = "Use only this checks file, or REVISION:PATH. With --base, a path in both revisions (default: checks.yaml of the base, and "
@@ -66,6 +69,11 @@ public final class GateCommand extends RemoteCommand {
   @Option(names = "--commit", paramLabel = "REVISION", defaultValue = "HEAD",
       description = "The commit to check. A full commit ID needs no git repository (default: ${DEFAULT-VALUE}).")
   private String revision;
+
+  @Option(names = "--only", paramLabel = "NAME",
+      description = "Run only this check or matrix of the commit's own file, and its dependencies. The exit status is theirs, and the commit gets "
+          + "no decision. Repeatable.")
+  private List<String> only = new ArrayList<>();
 
   @Mixin
   private LocalOptions local;
@@ -111,6 +119,11 @@ public final class GateCommand extends RemoteCommand {
     if (local.isEnabled() && base.isPresent()) {
       throw wrong("--base cannot be combined with --local, which runs only the commit's own checks");
     }
+    for (String option : FULL_GATE_OPTIONS) {
+      if (!only.isEmpty() && command().commandLine().getParseResult().hasMatchedOption(option)) {
+        throw wrong(option + " cannot be combined with --only, because a partial run does not decide the commit");
+      }
+    }
     supersede.validate(command().commandLine());
     if (local.isEnabled() && !ServerJar.provideServer(command().root().commandLine())) {
       return NO_DECISION;
@@ -130,9 +143,10 @@ public final class GateCommand extends RemoteCommand {
     // A local server starts while the commit and its checks are read.
     try (GateBackend backend = server.isPresent() ? server::get : new LocalBackend(local)) {
       GitCommit commit = local.isDirty() ? WorkTree.snapshot() : GitCommit.resolve(revision);
-      RequiredChecks required =
+      RequiredChecks all =
           server.isEmpty() ? RequiredChecks.of(ChecksSource.readLocal(checksFile, commit)) : RequiredChecks.read(checksFile, base, commit);
-      required.validateOwn(commit);
+      all.validateOwn(commit);
+      RequiredChecks required = only.isEmpty() ? all : all.only(only);
       if (!plan) {
         local.guardWorkTree(required.gates().get(0).source().file(), commit);
       }
@@ -159,7 +173,7 @@ public final class GateCommand extends RemoteCommand {
       gate.source().file().warnings().forEach(warning -> display.message("Warning: " + warning));
       gate.source().notes().forEach(display::message);
     }
-    if (required.gates().size() > 1) {
+    if (required.gates().size() > 1 || !only.isEmpty()) {
       display.message("Checks: " + required.gates().get(0).description());
     }
     if (!local.isDirty() && WorkTree.differsFrom(commit, local.isEnabled())) {

@@ -20,6 +20,7 @@ import dev.agwp.sdk.Queries.ListJobsQuery;
 import dev.agwp.sdk.model.AuditEvent;
 import dev.agwp.sdk.model.Job;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,7 +51,9 @@ final class GateJobs {
   private final ResultReuse reuse;
   private final GateSubmitter submitter;
   private final boolean supersedes;
+  private final boolean partial;
   private final String id;
+  private final String label;
   /** Every job with the label, by its ID and oldest first. */
   private final Map<String, Known> jobs = new LinkedHashMap<>();
   /** The checks whose jobs this gate ignores until it has enqueued new ones. */
@@ -69,6 +72,8 @@ final class GateJobs {
         Optional.of(backend.conditions()).filter(conditions -> !conditions.isEmpty()).map(conditions -> "gate-options=" + hash(conditions));
     this.server = backend.server();
     this.id = hash(request.commit().id() + " " + request.file().digest() + selection + backend.conditions());
+    this.label = request.label(id);
+    this.partial = request.isPartial();
     this.gate = new GateDefinition(request.commit(), checks, request.requireStatements(), inputs);
     this.records = new RemoteJobRecords(server);
     this.reuse = new ResultReuse(server, gate, records, request.reuseWithin(), backend.isUnsandboxed(), conditionsLabel);
@@ -82,12 +87,13 @@ final class GateJobs {
   }
 
   String label() {
-    return "gate=" + id;
+    return label;
   }
 
   /** Returns the address of the run's page in the dashboard of a server. */
   String dashboardUrl(URI base) {
-    return base.toString().replaceFirst("/*$", "") + "/ui#/gates/" + gate.commit().id() + "?run=" + id;
+    return base.toString().replaceFirst("/*$", "")
+        + (partial ? "/ui#/jobs?labels=" + URLEncoder.encode(label, UTF_8) : "/ui#/gates/" + gate.commit().id() + "?run=" + id);
   }
 
   GateDefinition definition() {
@@ -185,13 +191,26 @@ final class GateJobs {
    * @return how many checks were enqueued
    */
   int advance() {
+    int enqueued = 0;
+    while (true) {
+      Map<String, List<String>> references = new HashMap<>();
+      List<Check> ready = prepare(references);
+      int count = ready.isEmpty() ? 0 : enqueue(ready, references, enqueued > 0);
+      enqueued += count;
+      if (count == ready.size()) {
+        return enqueued;
+      }
+    }
+  }
+
+  /** Returns the checks to enqueue now, and fills in how their {@code after} names each dependency. */
+  private List<Check> prepare(Map<String, List<String>> references) {
     refresh();
     // A superseded gate must enqueue nothing more, because its jobs would cancel those of the newer gate.
     if (isSuperseded()) {
       throw superseded();
     }
     lookUpResults();
-    Map<String, List<String>> references = new HashMap<>();
     List<Check> batch = new ArrayList<>();
     for (CheckState check : evaluation.checks()) {
       if (check.hasJob() || check.status() == CheckStatus.SKIPPED) {
@@ -204,10 +223,7 @@ final class GateJobs {
       }
     }
     createGate();
-    if (!batch.isEmpty()) {
-      enqueue(batch, references);
-    }
-    return batch.size();
+    return batch;
   }
 
   private boolean isSuperseded() {
@@ -244,17 +260,32 @@ final class GateJobs {
         .filter(check -> finished.containsAll(check.after())).toList();
   }
 
-  private void enqueue(List<Check> checks, Map<String, List<String>> references) {
+  /** Enqueues the first checks, and returns how many. If they are invalid, the earlier batches are cancelled, as one call would have stored none. */
+  private int enqueue(List<Check> checks, Map<String, List<String>> references, boolean followsBatch) {
+    List<Job> enqueued;
     try {
-      submitter.enqueue(checks, references).forEach(this::remember);
+      enqueued = submitter.enqueue(checks, references);
     } catch (AgwpException rejected) {
       throw "superseded".equals(rejected.reason()) ? superseded() : rejected;
+    } catch (CallFailed rejected) {
+      throw followsBatch && rejected.isInvalid() ? abandon(rejected) : rejected;
     }
-    for (Check check : checks) {
+    enqueued.forEach(this::remember);
+    for (Check check : checks.subList(0, enqueued.size())) {
       restarting.remove(check.name());
       started.add(check.name());
     }
     evaluate();
+    return enqueued.size();
+  }
+
+  private CallFailed abandon(CallFailed cause) {
+    try {
+      cancelUnfinished();
+      return cause;
+    } catch (AgwpException failed) {
+      return cause.withMessage(cause.getMessage() + " The checks before it could not be cancelled. " + server.explain(failed).getMessage());
+    }
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.agwp.checks.decision.CheckStatus;
 import dev.agwp.checks.decision.GateEvaluation;
 import dev.agwp.checks.file.Check;
 import dev.agwp.checks.file.RequiredChecks;
+import dev.agwp.checks.file.Selection;
 import dev.agwp.checks.git.GitCommit;
 import dev.agwp.cli.client.Json;
 import dev.agwp.cli.output.Table;
@@ -28,6 +29,7 @@ record GatePlan(List<Step> steps) {
   record Step(String name, String action, String reason) {}
 
   static GatePlan of(GateBackend backend, RequiredChecks required, Function<RequiredChecks.Gate, GateRequest> requests) {
+    RequestSizes.validate(required);
     List<Step> steps = new ArrayList<>();
     for (RequiredChecks.Gate gate : required.toRun()) {
       backend.server().readOnly(() -> steps(backend, requests.apply(gate)))
@@ -35,6 +37,7 @@ record GatePlan(List<Step> steps) {
     }
     RequiredChecks.Gate own = required.gates().get(required.gates().size() - 1);
     required.notRun().forEach((check, reason) -> steps.add(new Step(own.qualify(check.name()), "skip", reason)));
+    own.selection().ifPresent(selection -> selection.omitted().forEach(check -> steps.add(new Step(check.name(), "skip", Selection.OMITTED))));
     return new GatePlan(steps);
   }
 

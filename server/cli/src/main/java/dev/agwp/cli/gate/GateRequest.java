@@ -26,6 +26,15 @@ public record GateRequest(RequiredChecks.Gate gate, GitCommit commit, CommitCont
     return gate.source().file();
   }
 
+  boolean isPartial() {
+    return gate.selection().isPresent();
+  }
+
+  /** Returns the label of a run's jobs. Those of a partial run belong to no gate, so they can neither complete nor cancel one. */
+  String label(String runId) {
+    return (isPartial() ? "partial=" : "gate=") + runId;
+  }
+
   /** Returns the finished checks that must run again and why, in dependency order. */
   Map<CheckState, String> reruns(GateEvaluation evaluation, Map<String, String> outdatedPasses) {
     Map<CheckState, String> reruns = new LinkedHashMap<>();

@@ -68,7 +68,7 @@ final class GateRun {
       }
     }
     return new GateResult(jobs.evaluation(), jobs.label(), jobs.dashboardUrl(backend.dashboard()), backend.logCommand(), logTails, attestations,
-        tests, error);
+        tests, error, request.gate().selection());
   }
 
   private void start() {

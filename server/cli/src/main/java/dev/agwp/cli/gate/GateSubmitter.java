@@ -40,9 +40,9 @@ final class GateSubmitter {
     this.conditionsLabel = conditionsLabel;
   }
 
-  /** Creates the gate, or updates it if it reuses other results than at the last call. */
+  /** Creates the gate, or updates it if it reuses other results than at the last call. A partial run stores no gate, which could pass. */
   void createGate(Map<String, ReusableResult> reused) {
-    if (reused.equals(storedReuse)) {
+    if (request.isPartial() || reused.equals(storedReuse)) {
       return;
     }
     CommitContext context = request.context();
@@ -70,22 +70,22 @@ final class GateSubmitter {
   }
 
   /**
-   * Enqueues checks in one call. Unique keys merge the calls of concurrent gates.
+   * Enqueues as many of the first checks as fit in one call. Unique keys merge the calls of concurrent gates.
    *
    * @param references how {@code after} names each dependency: by its job's ID, by its name in this batch, or not at all
    */
   List<Job> enqueue(List<Check> checks, Map<String, List<String>> references) {
     try {
-      return server.api().enqueueJobs(checks.stream().map(check -> job(check, references)).toList());
+      return server.api().enqueueJobs(RequestSizes.firstBatch(checks, check -> job(check, references)));
     } catch (AgwpException rejected) {
       throw "superseded".equals(rejected.reason()) ? rejected : locate(rejected, checks);
     }
   }
 
   private EnqueueJobRequest job(Check check, Map<String, List<String>> references) {
-    EnqueueJobRequest job = fields(check).name(check.name()).subject(request.commit().subject()).uniqueKey("gate=" + id + ":" + check.name())
+    EnqueueJobRequest job = fields(check).name(check.name()).subject(request.commit().subject()).uniqueKey(request.label(id) + ":" + check.name())
         .after(check.after().stream().flatMap(dependency -> references.getOrDefault(dependency, List.of()).stream()).toList());
-    List.of("commit=" + request.commit().id(), "gate=" + id, "source=gate").forEach(job::addLabelsItem);
+    List.of("commit=" + request.commit().id(), request.label(id), "source=gate").forEach(job::addLabelsItem);
     conditionsLabel.ifPresent(job::addLabelsItem);
     request.supersede().addTo(job, check.name());
     return job;

@@ -166,14 +166,16 @@ public final class GateEvaluation {
   /** Returns the decision and its reasons on one line. */
   public String summary(Optional<String> error) {
     String commit = " for commit " + gate.commit().abbreviated();
-    int passed = names(this::isSatisfied).size();
-    int reused = names(check -> reusedFrom(check).isPresent()).size();
-    List<String> sentences = new ArrayList<>(List.of(switch (decision(error)) {
-      case PASSED ->
-          "Gate passed" + commit + ": " + passed + (passed == 1 ? " check" : " checks") + " passed" + (reused > 0 ? ", " + reused + " reused." : ".");
+    return summary(switch (decision(error)) {
+      case PASSED -> "Gate passed" + commit + ": " + passes() + ".";
       case FAILED -> "Gate failed" + commit + ".";
       case UNDECIDED -> "No decision" + commit + ".";
-    }));
+    }, error);
+  }
+
+  /** Returns a sentence about the result, and its reasons on the same line. */
+  public String summary(String headline, Optional<String> error) {
+    List<String> sentences = new ArrayList<>(List.of(headline));
     error.ifPresent(sentences::add);
     for (CheckStatus status : List.of(CheckStatus.FAILED, CheckStatus.DEAD, CheckStatus.CANCELLED, CheckStatus.SKIPPED)) {
       list(Character.toUpperCase(status.label().charAt(0)) + status.label().substring(1), required(status), sentences);
@@ -182,6 +184,13 @@ public final class GateEvaluation {
     list("Optional and not passed", names(check -> check.check().optional() && !isSatisfied(check)), sentences);
     list("Flaky", names(this::isFlaky), sentences);
     return String.join(" ", sentences);
+  }
+
+  /** Returns the counts as in "3 checks passed, 2 reused". */
+  public String passes() {
+    int passed = names(this::isSatisfied).size();
+    int reused = names(check -> reusedFrom(check).isPresent()).size();
+    return passed + (passed == 1 ? " check" : " checks") + " passed" + (reused > 0 ? ", " + reused + " reused" : "");
   }
 
   private static void list(String heading, List<String> names, List<String> sentences) {

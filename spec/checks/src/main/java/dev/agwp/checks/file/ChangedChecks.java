@@ -41,12 +41,17 @@ record ChangedChecks(List<Check> checks, Map<Check, String> notRun) {
         selected.add(check.name());
       }
     }
-    for (int i = own.size() - 1; i >= 0; i--) {
-      if (selected.contains(own.get(i).name())) {
-        selected.addAll(own.get(i).after());
+    addDependencies(own, selected);
+    return new ChangedChecks(own.stream().filter(check -> selected.contains(check.name())).toList(), notRun);
+  }
+
+  /** Adds the direct and indirect dependencies of the selected checks. The checks are in dependency order. */
+  static void addDependencies(List<Check> checks, Set<String> selected) {
+    for (int i = checks.size() - 1; i >= 0; i--) {
+      if (selected.contains(checks.get(i).name())) {
+        selected.addAll(checks.get(i).after());
       }
     }
-    return new ChangedChecks(own.stream().filter(check -> selected.contains(check.name())).toList(), notRun);
   }
 
   private static boolean covers(Check original, Check check) {

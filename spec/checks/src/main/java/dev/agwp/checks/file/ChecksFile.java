@@ -11,14 +11,17 @@ import dev.agwp.attestation.CanonicalJson;
 import dev.agwp.checks.run.InputDigest;
 import dev.agwp.checks.run.RunSpec;
 import dev.agwp.spec.Contract;
+import dev.agwp.spec.text.DisplayText;
 import dev.agwp.spec.text.InvalidInputException;
 import dev.agwp.spec.text.Suggestions;
 import dev.agwp.spec.text.YamlDocument;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -48,6 +51,16 @@ public final class ChecksFile {
     }
   }
 
+  private ChecksFile(ChecksFile whole, Set<String> selected) {
+    this.document = whole.document;
+    for (Check check : whole.checks()) {
+      if (selected.contains(check.name())) {
+        entries.put(check.name(), whole.entry(check));
+        sorted.put(check.name(), new Check(check.name(), check.fields(), false));
+      }
+    }
+  }
+
   /**
    * Validates the content of a checks file.
    *
@@ -60,6 +73,26 @@ public final class ChecksFile {
   /** Returns the checks in the order of the file, except that each follows its dependencies. */
   public List<Check> checks() {
     return List.copyOf(sorted.values());
+  }
+
+  /**
+   * Returns the part of the file that has the named checks and their dependencies, none of them optional.
+   *
+   * @param names as in {@code after}, the name of a matrix stands for all its combinations
+   * @throws InvalidInputException if a name is unknown
+   */
+  ChecksFile select(List<String> names, String description) {
+    Set<String> selected = new HashSet<>();
+    for (String name : names) {
+      List<Check> named = byName.get(name);
+      if (named == null) {
+        throw new InvalidInputException("--only names \"" + DisplayText.printable(name) + "\", which is not a check in " + description
+            + "; did you mean " + Suggestions.nearest(name, new TreeSet<>(byName.keySet())) + "?");
+      }
+      named.forEach(check -> selected.add(check.name()));
+    }
+    ChangedChecks.addDependencies(checks(), selected);
+    return new ChecksFile(this, selected);
   }
 
   /** Returns a digest that comments, layout and the order of keys do not change, but the spelling of a number does. */

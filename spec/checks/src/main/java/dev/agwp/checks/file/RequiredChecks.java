@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The rule for gating, verifying and landing: a commit must pass its base's checks, and its own new or changed ones.
@@ -22,10 +24,11 @@ public record RequiredChecks(List<Gate> gates, Map<Check, String> notRun, boolea
    *
    * @param checks those of the source that run, in dependency order
    * @param followsBase whether these are the commit's versions, which run after the base's
+   * @param selection present for a partial run
    */
-  public record Gate(ChecksSource source, List<Check> checks, boolean followsBase) {
+  public record Gate(ChecksSource source, List<Check> checks, boolean followsBase, Optional<Selection> selection) {
     private Gate(ChecksSource source) {
-      this(source, source.file().checks(), false);
+      this(source, source.file().checks(), false, Optional.empty());
     }
 
     /** Returns a name for a check that is unique among both gates. No check's name has a plus sign. */
@@ -76,8 +79,28 @@ public record RequiredChecks(List<Gate> gates, Map<Check, String> notRun, boolea
     List<Gate> gates = new ArrayList<>(List.of(ofBase.get()));
     ChangedChecks changed = ChangedChecks.between(ofBase.get().checks(), own.map(source -> source.file().checks()).orElse(List.of()));
     // A gate without checks does not run, but its file must still be valid.
-    own.ifPresent(source -> gates.add(new Gate(source, changed.checks(), true)));
+    own.ifPresent(source -> gates.add(new Gate(source, changed.checks(), true, Optional.empty())));
     return new RequiredChecks(gates, changed.notRun(), false, false);
+  }
+
+  /**
+   * Returns a partial run of the named checks and their dependencies, from the commit's own file if it has one. The base still limits secrets.
+   *
+   * @throws InvalidInputException if a name is unknown, or if one of the checks must not run
+   */
+  public RequiredChecks only(List<String> names) {
+    ChecksSource whole = gates.get(gates.size() - 1).source();
+    ChecksFile part = whole.file().select(names, whole.description());
+    Set<String> selected = part.checks().stream().map(Check::name).collect(Collectors.toSet());
+    notRun.forEach((check, reason) -> {
+      if (selected.contains(check.name())) {
+        throw new InvalidInputException(whole.file().location(check, "secrets") + ": check " + check.name() + " cannot run before the commit has "
+            + "landed, because " + reason + ". To try it on this machine, add --local.");
+      }
+    });
+    Selection selection = new Selection(names, whole.file().checks().stream().filter(check -> !selected.contains(check.name())).toList());
+    ChecksSource source = new ChecksSource(part, whole.description(), whole.isOwn(), whole.notes());
+    return new RequiredChecks(List.of(new Gate(source, part.checks(), false, Optional.of(selection))), Map.of(), landed, historical);
   }
 
   /** Returns the gates that have checks. */

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.checks.decision.CheckState;
 import dev.agwp.checks.decision.CheckStatus;
+import dev.agwp.checks.decision.GateEvaluation;
+import dev.agwp.checks.file.Check;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,8 +16,15 @@ final class JsonReport {
   private JsonReport() {}
 
   static ObjectNode decision(GateResult result) {
-    return JsonNodeFactory.instance.objectNode().put("decision", result.decision().label()).put("commit", result.commit().id())
-        .put("label", result.runLabel()).put("dashboard_url", result.dashboardUrl()).put("summary", result.summary());
+    boolean isPartialPass = result.selection().isPresent() && result.decision() == GateEvaluation.Decision.PASSED;
+    ObjectNode report = JsonNodeFactory.instance.objectNode().put("decision", isPartialPass ? "partial" : result.decision().label())
+        .put("commit", result.commit().id()).put("label", result.runLabel()).put("dashboard_url", result.dashboardUrl())
+        .put("summary", result.summary());
+    result.selection().ifPresent(selection -> {
+      selection.names().forEach(report.putArray("only")::add);
+      selection.omitted().stream().map(Check::name).forEach(report.putArray("not_selected")::add);
+    });
+    return report;
   }
 
   static List<ObjectNode> checks(GateResult result) {

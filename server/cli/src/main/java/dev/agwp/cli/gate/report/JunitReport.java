@@ -3,10 +3,12 @@ package dev.agwp.cli.gate.report;
 import dev.agwp.checks.decision.CheckState;
 import dev.agwp.checks.file.Check;
 import dev.agwp.checks.file.RequiredChecks;
+import dev.agwp.checks.file.Selection;
 import dev.agwp.checks.run.TestCase;
 import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,7 +31,9 @@ public final class JunitReport {
       for (int i = 0; i < result.results().size(); i++) {
         writeGate(xml, result.required().toRun().get(i), result.results().get(i));
       }
-      writeNotRun(xml, result.required().notRun());
+      Map<Check, String> notRun = new LinkedHashMap<>(result.required().notRun());
+      result.last().selection().ifPresent(selection -> selection.omitted().forEach(check -> notRun.put(check, Selection.OMITTED)));
+      writeNotRun(xml, notRun);
       xml.writeEndDocument();
       xml.close();
     } catch (XMLStreamException impossible) {
@@ -42,7 +46,7 @@ public final class JunitReport {
   private static void writeGate(XMLStreamWriter xml, RequiredChecks.Gate gate, GateResult result) throws XMLStreamException {
     xml.writeStartElement("testsuite");
     // CI services compare a suite with the one of the same name on the target branch.
-    xml.writeAttribute("name", gate.qualify("agwp gate"));
+    xml.writeAttribute("name", gate.selection().isPresent() ? "agwp gate, partial run" : gate.qualify("agwp gate"));
     xml.writeAttribute("tests", String.valueOf(result.checks().size()));
     xml.writeAttribute("failures", count(result, "failure"));
     xml.writeAttribute("errors", count(result, "error"));

@@ -44,11 +44,13 @@ public final class MarkdownReport {
   /** Returns the report in pieces, after each of which it can end. */
   private static List<String> parts(GateResult result, List<CheckState> checks) {
     List<String> parts = new ArrayList<>();
+    boolean partial = result.selection().isPresent();
     parts.add("### " + switch (result.decision()) {
-      case PASSED -> "✅ Gate passed";
-      case FAILED -> "❌ Gate failed";
-      case UNDECIDED -> "⚠️ No decision";
+      case PASSED -> partial ? "Partial run" : "✅ Gate passed";
+      case FAILED -> partial ? "❌ Partial run failed" : "❌ Gate failed";
+      case UNDECIDED -> partial ? "⚠️ Partial run incomplete" : "⚠️ No decision";
     } + " for `" + result.commit().abbreviated() + "`\n\n");
+    result.selection().ifPresent(selection -> parts.add(GateResult.scope(selection) + "\n\n"));
     result.error().ifPresent(error -> parts.add(indented(error)));
     parts.add("| Check | Status | Duration | Details |\n| --- | --- | ---: | --- |\n");
     for (CheckState check : checks) {

@@ -35,7 +35,8 @@ final class MarkdownReportTest {
       }
     }
     GateEvaluation gate = new GateEvaluation(new GateDefinition(commit, checks, false, null), jobs, Map.of(), null, Instant.EPOCH);
-    GateResult result = new GateResult(gate, "gate=1", "http://localhost/ui", "agwp jobs log", logs, Map.of(), Map.of(), Optional.empty());
+    GateResult result =
+        new GateResult(gate, "gate=1", "http://localhost/ui", "agwp jobs log", logs, Map.of(), Map.of(), Optional.empty(), Optional.empty());
 
     String report = MarkdownReport.of(result, existingBytes);
 
