@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.agwp.checks.run.RunSpec;
 import dev.agwp.checks.run.RunSpec.Service;
 import dev.agwp.checks.run.SetupFailure;
+import dev.agwp.testing.CiTier;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Services without a sandbox. The grace period exceeds the tests' timeout, so no test passes by waiting for it. */
+@CiTier
 @Timeout(60)
 @EnabledOnOs(OS.LINUX)
 final class ServicesTest {
