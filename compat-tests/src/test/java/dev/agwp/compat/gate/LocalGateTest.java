@@ -119,6 +119,23 @@ final class LocalGateTest {
   }
 
   @Test
+  void a_shallow_sparse_clone_is_completed_from_its_remote_or_gives_no_decision() throws IOException {
+    site.shell("git config uploadpack.allowFilter true; git commit -q --allow-empty -m First; git tag v1; mkdir a b; echo 1 > a/f; echo 2 > b/f");
+    site.commit("""
+        checks:
+          inputs: {inputs: [a], run: grep 1 a/f}
+          plain: {run: grep 2 b/f && test -e b/new}
+          history: {checkout: [history], run: git describe --tags}
+        """);
+    site.shell("git clone -q --depth=1 --filter=tree:0 --sparse file://$PWD ../clone; mkdir ../clone/b; touch ../clone/b/new");
+
+    site.expect(0, "cd ../clone; agwp gate --local --dirty");
+
+    assertThat(site.expect(2, "cd ../clone; git remote set-url origin ../gone; agwp gate --local --dirty"))
+        .contains("run git fetch --unshallow").doesNotContain("Failed:");
+  }
+
+  @Test
   void a_submodules_name_cannot_select_another_repository() throws IOException {
     site.shell("""
         git init -q ../private && git -C ../private commit -q --allow-empty -m Private

@@ -90,7 +90,7 @@ public record ChecksSource(ChecksFile file, String description, boolean isOwn, L
 
   /** As {@link #read}, but by default falls back to the work tree's file, so that a new one can be tried before it is committed. */
   public static ChecksSource readLocal(Optional<String> argument, GitCommit commit) {
-    if (argument.isEmpty() && blob(commit.id(), DEFAULT_PATH).isEmpty()) {
+    if (argument.isEmpty() && fileIn(commit, DEFAULT_PATH).isEmpty()) {
       String uncommitted = Git.run("rev-parse", "--show-cdup").text() + DEFAULT_PATH;
       return read(Optional.of(uncommitted).filter(file -> new File(file).isFile()), commit);
     }

@@ -41,7 +41,9 @@ public final class WorkTree {
         Files.copy(index, copy, StandardCopyOption.COPY_ATTRIBUTES);
       }
       Map<String, String> variables = Map.of("GIT_INDEX_FILE", copy.toString());
-      Git.run(variables, new byte[0], "add", "--all").orThrow("snapshot the work tree");
+      // Without --sparse, git rejects a new file outside the directories of a sparse checkout.
+      boolean sparse = Git.run("config", "--type=bool", "core.sparseCheckout").text().equals("true");
+      Git.run(variables, new byte[0], "add", "--all", sparse ? "--sparse" : "--").orThrow("snapshot the work tree");
       return commit(Git.run(variables, new byte[0], "write-tree").orThrow("snapshot the work tree"));
     } catch (IOException unwritable) {
       throw new InvalidInputException("Cannot snapshot the work tree: " + unwritable);

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks out single commits of one repository. Checkouts share no files, so they can run concurrently. */
@@ -50,6 +51,10 @@ public final class GitCheckout {
    * @param warnings about files that do not have their real content
    */
   public record Result(String tree, List<GitTree.Entry> inputs, List<String> warnings) {}
+
+  private interface Fetch {
+    void run() throws IOException, InterruptedException;
+  }
 
   /** Throws {@link IllegalArgumentException} if git is not installed. */
   public GitCheckout(GitRepository repository, Duration killGrace) {
@@ -82,7 +87,7 @@ public final class GitCheckout {
    */
   public List<String> checkOut(String commit, Path directory) throws IOException, InterruptedException {
     CheckoutGit git = init(commit, directory, List.of(), Map.of());
-    fetchAlone(git, repository.location(), commit);
+    fetchFiles(() -> fetchAlone(git, repository.location(), commit), List.of("--no-walk", commit));
     detach(git, commit);
     return describe(lfsPointers(git, directory)).map(files -> "the checkout has Git LFS pointers instead of the content of " + files
         + "; install git-lfs on the worker and run: git lfs install").stream().toList();
@@ -95,15 +100,21 @@ public final class GitCheckout {
    * @throws CommitNotFoundException if the repository lacks the commit
    */
   public Result checkOut(String commit, Path directory, List<String> parts) throws IOException, InterruptedException {
+    return checkOut(commit, directory, parts, parts.contains("history"));
+  }
+
+  private Result checkOut(String commit, Path directory, List<String> parts, boolean history) throws IOException, InterruptedException {
     // A relative hooks directory in the user's configuration would run the commit's code outside the sandbox.
     CheckoutGit git = init(commit, directory, List.of("-c", "core.hooksPath=" + directory.resolve(".git/no-hooks")),
         Map.of("GIT_LFS_SKIP_SMUDGE", "1"));
     try {
-      if (parts.contains("history")) {
-        git.run("fetch", "--quiet", "--tags", "origin", "+refs/heads/*:refs/remotes/origin/*");
-        git.run("fetch", "--quiet", "origin", commit);
+      if (history) {
+        fetchFiles(() -> History.fetch(git, commit, repository.path().isPresent()), Stream.concat(History.REFS.stream(), Stream.of(commit)).toList());
+        if (git.isShallow()) {
+          History.complete(git, repository, localClone());
+        }
       } else {
-        fetchAlone(git, "origin", commit);
+        fetchFiles(() -> fetchAlone(git, "origin", commit), List.of("--no-walk", commit));
       }
       detach(git, commit);
     } catch (IOException failure) {
@@ -121,8 +132,14 @@ public final class GitCheckout {
    */
   public Result checkOutInputs(String commit, Path directory, List<String> inputs, Path scratch) throws IOException, InterruptedException {
     CheckoutGit git = init(commit, scratch, List.of("-c", "core.hooksPath=" + scratch.resolve("no-hooks"), "-c", "core.symlinks=true"), Map.of());
+    Optional<LocalClone> partial;
     try {
-      fetchAlone(git, "origin", commit);
+      partial = fetchOrFindPartialClone(() -> fetchAlone(git, "origin", commit), List.of(commit));
+      if (partial.isPresent()) {
+        // The clone downloads only the trees and the inputs. The check's repository gets copies of its objects.
+        partial.get().fetchMissing(List.of("--no-walk", "--filter=blob:none", commit), id -> true);
+        Files.writeString(Files.createDirectories(scratch.resolve(".git/objects/info")).resolve("alternates"), partial.get().objects() + "\n");
+      }
       if (!git.run("cat-file", "-t", commit).endsWith("commit")) {
         throw new IOException(commit + " is not a commit");
       }
@@ -131,6 +148,10 @@ public final class GitCheckout {
     }
     List<GitTree.Entry> files =
         GitTree.parse(git.output(Stream.concat(GitTree.LIST.stream(), Stream.of(commit)).toArray(String[]::new))).select(inputs);
+    if (partial.isPresent()) {
+      Set<String> objects = files.stream().map(file -> new String(file.record(), UTF_8).split("[ \t]", 4)[2]).collect(Collectors.toSet());
+      partial.get().fetchMissing(List.of("--no-walk", commit), objects::contains);
+    }
     Path listing = scratch.resolve("inputs");
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(listing))) {
       for (GitTree.Entry file : files) {
@@ -148,23 +169,49 @@ public final class GitCheckout {
         .map(names -> "a check with inputs gets neither submodules nor Git LFS files, so it lacks the content of " + names).stream().toList());
   }
 
+  private Optional<LocalClone> localClone() throws IOException, InterruptedException {
+    return LocalClone.of(repository, killGrace);
+  }
+
+  /** Runs the fetch, and again after a partial clone has downloaded the objects of the revisions. */
+  private void fetchFiles(Fetch fetch, List<String> revisions) throws IOException, InterruptedException {
+    Optional<LocalClone> partial = fetchOrFindPartialClone(fetch, revisions);
+    if (partial.isPresent()) {
+      partial.get().fetchMissing(revisions, id -> true);
+      fetch.run();
+    }
+  }
+
+  /** Runs the fetch. If it fails because the repository is a partial clone, returns that clone. */
+  private Optional<LocalClone> fetchOrFindPartialClone(Fetch fetch, List<String> revisions) throws IOException, InterruptedException {
+    try {
+      fetch.run();
+      return Optional.empty();
+    } catch (IOException failure) {
+      Optional<LocalClone> clone = localClone();
+      if (clone.isPresent() && clone.get().isPartial() && clone.get().has(revisions)) {
+        return clone;
+      }
+      throw failure;
+    }
+  }
+
   private IOException explain(IOException failure, String commit) {
-    return NO_SUCH_COMMIT.matcher(String.valueOf(failure.getMessage())).find()
+    return !(failure instanceof IncompleteCloneException) && NO_SUCH_COMMIT.matcher(String.valueOf(failure.getMessage())).find()
         ? new CommitNotFoundException(repository.publicLocation() + " does not have commit " + commit, failure) : failure;
   }
 
   private List<String> fetchContent(CheckoutGit git, Path directory, List<String> parts) throws IOException, InterruptedException {
     List<String> warnings = new ArrayList<>();
     if (parts.contains("submodules")) {
-      copyLocalSubmodules(git, directory);
-      git.run("submodule", "--quiet", "update", "--init", "--recursive");
+      fetchSubmodules(git, directory, parts.contains("history"));
     } else if (!parts.contains("no-submodules") && Files.exists(directory.resolve(".gitmodules"))) {
       describe(Submodule.list(git).stream().map(Submodule::path).toList())
           .ifPresent(names -> warnings.add("the checkout lacks the submodule " + names + "; set checkout: [submodules]"));
     }
     if (parts.contains("lfs")) {
       git.run("lfs", "install", "--local", "--skip-repo");
-      git.run("lfs", "pull");
+      pullLfs(git);
       git.run("submodule", "--quiet", "foreach", "--recursive", "git lfs install --local --skip-repo && git lfs pull");
     }
     Optional<String> pointers = describe(lfsPointers(git, directory));
@@ -176,12 +223,56 @@ public final class GitCheckout {
     return warnings;
   }
 
-  /** A local repository's own clones also work offline, with unpushed commits, and for URLs that are relative to the repository's remote. */
-  private void copyLocalSubmodules(CheckoutGit git, Path directory) throws IOException, InterruptedException {
-    for (Submodule submodule : Submodule.list(git)) {
-      Optional<GitRepository> clone = submodule.name().flatMap(repository::submoduleClone);
-      if (clone.isPresent() && git.succeeds("--git-dir=" + clone.get().location(), "cat-file", "-e", submodule.commit())) {
-        new GitCheckout(clone.get(), killGrace).checkOut(submodule.commit(), directory.resolve(submodule.path()), List.of("history", "submodules"));
+  /** A sparse clone has the LFS files of only some directories. */
+  private void pullLfs(CheckoutGit git) throws IOException, InterruptedException {
+    try {
+      git.run("lfs", "pull");
+    } catch (IOException failure) {
+      Optional<LocalClone> clone = localClone();
+      List<Upstream> remotes = clone.isPresent() ? clone.get().remotes() : List.of();
+      remotes.stream().findFirst().orElseThrow(() -> failure).connect(git).run("lfs", "pull", Upstream.NAME);
+    }
+  }
+
+  private void fetchSubmodules(CheckoutGit git, Path directory, boolean history) throws IOException, InterruptedException {
+    Optional<LocalClone> clone = localClone();
+    if (clone.isPresent()) {
+      for (Submodule submodule : Submodule.list(git)) {
+        copySubmodule(clone.get(), submodule, directory, history);
+      }
+    }
+    if (clone.isEmpty() || clone.get().isBare()) {
+      updateSubmodules(git, history);
+      return;
+    }
+    // The checkout's origin is the clone, but a relative URL is relative to the clone's remote.
+    Upstream base = clone.get().submoduleBase();
+    try {
+      git.with(List.of("remote.origin.url\n" + base.publicUrl()), List.of()).run("submodule", "--quiet", "init");
+      updateSubmodules(base.connect(git), history);
+    } catch (IOException failure) {
+      throw new IOException("a submodule is missing; run git submodule update --init --recursive in the clone\n" + failure.getMessage(), failure);
+    }
+  }
+
+  private static void updateSubmodules(CheckoutGit git, boolean history) throws IOException, InterruptedException {
+    git.run("submodule", "--quiet", "update", "--init", "--recursive");
+    if (history) {
+      // The setting shallow in .gitmodules truncates a submodule, and limits it to one branch.
+      git.run("submodule", "--quiet", "foreach", "--recursive", "[ $(git rev-parse --is-shallow-repository) = false ] || "
+          + "git fetch --quiet --unshallow --tags origin '+refs/heads/*:refs/remotes/origin/*'");
+    }
+  }
+
+  /** A local repository's own clones also work offline and with unpushed commits. An incomplete one downloads its history only on request. */
+  private void copySubmodule(LocalClone parent, Submodule submodule, Path directory, boolean history) throws IOException, InterruptedException {
+    for (GitRepository candidate : submodule.name().isPresent() ? parent.submoduleClones(submodule.name().get()) : List.<GitRepository>of()) {
+      Optional<LocalClone> clone = LocalClone.of(candidate, killGrace);
+      if (clone.isPresent() && clone.get().has(List.of(submodule.commit()))) {
+        boolean isComplete = !clone.get().isShallow() && !clone.get().isPartial();
+        new GitCheckout(candidate, killGrace).checkOut(submodule.commit(), directory.resolve(submodule.path()),
+            history ? List.of("history", "submodules") : List.of("submodules"), history || isComplete);
+        return;
       }
     }
   }

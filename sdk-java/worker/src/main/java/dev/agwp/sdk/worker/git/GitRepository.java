@@ -44,7 +44,7 @@ public final class GitRepository {
           Map.of("CHECKOUT_USERNAME", percentDecoded(url.group("user")), "CHECKOUT_PASSWORD",
               percentDecoded(requireNonNullElse(url.group("password"), ""))));
     }
-    if (REMOTE.matcher(urlOrPath).matches()) {
+    if (isUrl(urlOrPath)) {
       return new GitRepository(urlOrPath, urlOrPath, List.of(), Map.of());
     }
     if (urlOrPath.isEmpty() || !Files.exists(Path.of(urlOrPath))) {
@@ -54,16 +54,13 @@ public final class GitRepository {
     return new GitRepository(path, path, List.of(), Map.of());
   }
 
-  /** Returns the clone of a submodule that this repository has, if it is on the worker's machine. */
-  Optional<GitRepository> submoduleClone(String name) {
-    if (REMOTE.matcher(location).matches()) {
-      return Optional.empty();
-    }
-    Path gitDirectory = Path.of(location, ".git");
-    Path modules = (Files.exists(gitDirectory) ? gitDirectory : Path.of(location)).resolve("modules").normalize();
-    // The name comes from the commit, and must not lead to another repository.
-    return Optional.of(modules.resolve(name).normalize()).filter(clone -> clone.startsWith(modules) && Files.exists(clone.resolve("HEAD")))
-        .map(clone -> of(clone.toString()));
+  static boolean isUrl(String urlOrPath) {
+    return REMOTE.matcher(urlOrPath).matches();
+  }
+
+  /** Returns the absolute path, unless this is a URL. */
+  Optional<Path> path() {
+    return isUrl(location) ? Optional.empty() : Optional.of(Path.of(location));
   }
 
   /** The URL, including credentials, or the absolute path. */
