@@ -6325,10 +6325,12 @@ components:
           x-since: 1.10.0
         kind:
           type: string
-          x-extensible-enum: [file, junit]
+          x-extensible-enum: [file, junit, symlink]
           x-protobuf-enum-name: ArtifactKind
-          x-protobuf-enum: {file: 1, junit: 2}
-          description: Either `file`, or `junit` for a JUnit XML report. Later releases may add values.
+          x-protobuf-enum: {file: 1, junit: 2, symlink: 3}
+          description: |
+            One of `file`, `junit` for a JUnit XML report, and `symlink` for a symbolic link, whose content is its target.
+            Later releases may add values.
           x-protobuf-index: 7
           x-since: 1.10.0
       example:
@@ -6343,8 +6345,8 @@ components:
     ArtifactKind:
       type: string
       description: What an artifact contains.
-      enum: [file, junit]
-      x-protobuf-enum: {file: 1, junit: 2}
+      enum: [file, junit, symlink]
+      x-protobuf-enum: {file: 1, junit: 2, symlink: 3}
       example: junit
 
     AppendJobArtifactRequest:
@@ -6406,7 +6408,9 @@ components:
           allOf:
             - $ref: '#/components/schemas/ArtifactKind'
           x-server-default: file
-          description: Either `file`, or `junit` for a JUnit XML report. Any chunk of the file can set this. Defaults to file.
+          description: |
+            One of `file`, `junit` for a JUnit XML report, and `symlink` (since 2.0.0) for a symbolic link, whose content is its target.
+            Any chunk of the file can set this. Defaults to file.
           x-protobuf-index: 7
           x-since: 1.10.0
         digest:

@@ -16,7 +16,7 @@ type AppendJobArtifactRequest struct {
 	Data []byte `json:"data,omitempty"`
 	// Whether the file is executable. Any chunk of the file can set this. Defaults to false.
 	Executable *bool `json:"executable,omitempty"`
-	// Either `file`, or `junit` for a JUnit XML report. Any chunk of the file can set this. Defaults to file.
+	// One of `file`, `junit` for a JUnit XML report, and `symlink` (since 2.0.0) for a symbolic link, whose content is its target. Any chunk of the file can set this. Defaults to file.
 	Kind *ArtifactKind `json:"kind,omitempty"`
 	// The SHA-256 of the whole file, as `sha256:` followed by 64 lower-case hex digits. Send it with the last chunk only.
 	Digest *string `json:"digest,omitempty"`

@@ -16,7 +16,7 @@ type Artifact struct {
 	Digest string `json:"digest"`
 	// Whether the file is executable.
 	Executable bool `json:"executable"`
-	// Either `file`, or `junit` for a JUnit XML report. Later releases may add values.
+	// One of `file`, `junit` for a JUnit XML report, and `symlink` for a symbolic link, whose content is its target. Later releases may add values.
 	Kind string `json:"kind"`
 }
 

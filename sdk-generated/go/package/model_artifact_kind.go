@@ -6,6 +6,7 @@ package agwp
 type ArtifactKind string
 
 const (
-	ArtifactKindFile  ArtifactKind = "file"
-	ArtifactKindJunit ArtifactKind = "junit"
+	ArtifactKindFile    ArtifactKind = "file"
+	ArtifactKindJunit   ArtifactKind = "junit"
+	ArtifactKindSymlink ArtifactKind = "symlink"
 )

@@ -103,7 +103,7 @@ pub struct AppendJobArtifactRequest {
     /// Whether the file is executable. Any chunk of the file can set this. Defaults to false.
     #[serde(rename = "executable", default, skip_serializing_if = "Option::is_none")]
     pub executable: Option<bool>,
-    /// Either `file`, or `junit` for a JUnit XML report. Any chunk of the file can set this. Defaults to file.
+    /// One of `file`, `junit` for a JUnit XML report, and `symlink` (since 2.0.0) for a symbolic link, whose content is its target. Any chunk of the file can set this. Defaults to file.
     #[serde(rename = "kind", default, skip_serializing_if = "Option::is_none")]
     pub kind: Option<ArtifactKind>,
     /// The SHA-256 of the whole file, as `sha256:` followed by 64 lower-case hex digits. Send it with the last chunk only.
@@ -141,7 +141,7 @@ impl AppendJobArtifactRequest {
         self
     }
 
-    /// Either `file`, or `junit` for a JUnit XML report. Any chunk of the file can set this. Defaults to file.
+    /// One of `file`, `junit` for a JUnit XML report, and `symlink` (since 2.0.0) for a symbolic link, whose content is its target. Any chunk of the file can set this. Defaults to file.
     #[must_use]
     pub fn kind(mut self, kind: ArtifactKind) -> Self {
         self.kind = Some(kind);
@@ -252,7 +252,7 @@ pub struct Artifact {
     /// Whether the file is executable.
     #[serde(rename = "executable")]
     pub executable: bool,
-    /// Either `file`, or `junit` for a JUnit XML report. Later releases may add values.
+    /// One of `file`, `junit` for a JUnit XML report, and `symlink` for a symbolic link, whose content is its target. Later releases may add values.
     #[serde(rename = "kind")]
     pub kind: ArtifactKind,
     /// Fields from a newer server that this SDK does not know.

@@ -34,10 +34,11 @@ macro_rules! SequenceMode { ($($set:tt)*) => { words! { $($set)* } }; }
 macro_rules! SignalState { ($($set:tt)*) => { words! { $($set)* } }; }
 
 ArtifactKind! {
-    /// Either `file`, or `junit` for a JUnit XML report. Later releases may add values.
+    /// One of `file`, `junit` for a JUnit XML report, and `symlink` for a symbolic link, whose content is its target. Later releases may add values.
     pub enum ArtifactKind {
         File = "file",
         Junit = "junit",
+        Symlink = "symlink",
     }
 }
 macro_rules! ArtifactKind {
@@ -49,6 +50,7 @@ ArtifactKind! {
     pub enum ArtifactKind {
         File = "file",
         Junit = "junit",
+        Symlink = "symlink",
     }
 }
 macro_rules! ArtifactKind {

@@ -111,7 +111,9 @@ class AsyncOperations:
             offset: How many bytes of the file precede `data`, 0 to 1099511627776.
             data: Up to 1 MiB of the file. Base64-encoded in JSON. Omit it for an empty file.
             executable: Whether the file is executable. Any chunk of the file can set this. Defaults to false.
-            kind: Either `file`, or `junit` for a JUnit XML report. Any chunk of the file can set this. Defaults to file.
+            kind: One of `file`, `junit` for a JUnit XML report, and `symlink` (since 2.0.0) for a symbolic link, whose content is its target.
+                Any chunk of the file can set this. Defaults to file.
+
             digest: The SHA-256 of the whole file, as `sha256:` followed by 64 lower-case hex digits. Send it with the last chunk only.
             timeout: seconds to wait for each response. Defaults to the client's ``request_timeout``.
             tries_max: maximum number of tries for a retryable request. Defaults to the client's setting.

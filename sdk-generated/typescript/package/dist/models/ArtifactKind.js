@@ -9,6 +9,7 @@
 export const ArtifactKind = {
     File: 'file',
     Junit: 'junit',
+    Symlink: 'symlink',
 };
 export function instanceOfArtifactKind(value) {
     for (const key in ArtifactKind) {

@@ -48,7 +48,9 @@ export interface AppendJobArtifactRequest {
      */
     executable?: boolean;
     /**
-     * Either `file`, or `junit` for a JUnit XML report. Any chunk of the file can set this. Defaults to file.
+     * One of `file`, `junit` for a JUnit XML report, and `symlink` (since 2.0.0) for a symbolic link, whose content is its target.
+     * Any chunk of the file can set this. Defaults to file.
+     *
      */
     kind?: ArtifactKind;
     /**

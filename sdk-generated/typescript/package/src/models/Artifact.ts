@@ -35,7 +35,9 @@ export interface Artifact {
      */
     executable: boolean;
     /**
-     * Either `file`, or `junit` for a JUnit XML report. Later releases may add values.
+     * One of `file`, `junit` for a JUnit XML report, and `symlink` for a symbolic link, whose content is its target.
+     * Later releases may add values.
+     *
      */
     kind: string;
 }

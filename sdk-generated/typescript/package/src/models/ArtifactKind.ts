@@ -11,6 +11,7 @@
 export const ArtifactKind = {
     File: 'file',
     Junit: 'junit',
+    Symlink: 'symlink',
 } as const;
 export type ArtifactKind = typeof ArtifactKind[keyof typeof ArtifactKind];
 

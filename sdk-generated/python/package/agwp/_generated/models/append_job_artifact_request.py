@@ -34,7 +34,9 @@ class AppendJobArtifactRequest(Message):
     r"""Whether the file is executable. Any chunk of the file can set this. Defaults to false.
     """
     kind: Optional[ArtifactKind] = None
-    r"""Either `file`, or `junit` for a JUnit XML report. Any chunk of the file can set this. Defaults to file.
+    r"""One of `file`, `junit` for a JUnit XML report, and `symlink` (since 2.0.0) for a symbolic link, whose content is its target.
+    Any chunk of the file can set this. Defaults to file.
+
     """
     digest: Optional[Annotated[str, Field(strict=True, pattern=r"^sha256:[0-9a-f]{64}$")]] = None
     r"""The SHA-256 of the whole file, as `sha256:` followed by 64 lower-case hex digits. Send it with the last chunk only.

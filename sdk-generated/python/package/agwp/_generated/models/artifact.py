@@ -28,5 +28,7 @@ class Artifact(Answer):
     r"""Whether the file is executable.
     """
     kind: Annotated[str, Field(strict=True)]
-    r"""Either `file`, or `junit` for a JUnit XML report. Later releases may add values.
+    r"""One of `file`, `junit` for a JUnit XML report, and `symlink` for a symbolic link, whose content is its target.
+    Later releases may add values.
+
     """

@@ -11,3 +11,4 @@ class ArtifactKind(str, Enum):
 
     FILE = 'file'
     JUNIT = 'junit'
+    SYMLINK = 'symlink'

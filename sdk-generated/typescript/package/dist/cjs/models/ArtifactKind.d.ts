@@ -7,6 +7,7 @@
 export declare const ArtifactKind: {
     readonly File: "file";
     readonly Junit: "junit";
+    readonly Symlink: "symlink";
 };
 export type ArtifactKind = typeof ArtifactKind[keyof typeof ArtifactKind];
 export declare function instanceOfArtifactKind(value: any): boolean;

@@ -17,6 +17,7 @@ exports.ArtifactKindToJSONTyped = ArtifactKindToJSONTyped;
 exports.ArtifactKind = {
     File: 'file',
     Junit: 'junit',
+    Symlink: 'symlink',
 };
 function instanceOfArtifactKind(value) {
     for (const key in exports.ArtifactKind) {

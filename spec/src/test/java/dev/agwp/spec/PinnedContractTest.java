@@ -182,7 +182,7 @@ final class PinnedContractTest {
     assertThat(numbers("ListDependencyArtifactsRequest")).containsExactly("worker", "fencing_token", "page_token");
     assertThat(numbers("DependencyArtifacts")).containsExactly("artifacts", "next_page_token");
     assertThat(numbers("GetDependencyArtifactRequest")).containsExactly("worker", "fencing_token", "dependency_id", "name", "offset");
-    assertThat(contract.schema("ArtifactKind").get("x-protobuf-enum").toString()).isEqualTo("{\"file\":1,\"junit\":2}");
+    assertThat(contract.schema("ArtifactKind").get("x-protobuf-enum").toString()).isEqualTo("{\"file\":1,\"junit\":2,\"symlink\":3}");
   }
 
   @Test

@@ -68,6 +68,54 @@ final class CheckArtifactsTest {
   }
 
   @Test
+  void links_inside_the_artifacts_are_signed_and_received_as_links() throws IOException {
+    site.commit("""
+        checks:
+          build:
+            artifacts: [dist]
+            run: |
+              mkdir -p dist/v1 dist/.bin
+              echo code > dist/v1/libx.so.1
+              ln -s libx.so.1 dist/v1/libx.so
+              ln -s v1 dist/current
+              ln -s ../current/libx.so dist/.bin/x
+              ln -s ../checks.yaml dist/copy
+              ln -s copy dist/to-copy
+          smoke:
+            after: [build]
+            run: |
+              test "$(readlink dist/v1/libx.so dist/current dist/.bin/x dist/to-copy | xargs)" = 'libx.so.1 v1 ../current/libx.so copy'
+              grep code dist/.bin/x
+              test ! -L dist/copy
+              cmp dist/to-copy checks.yaml
+        """);
+    site.worker("--run-checks");
+    site.expect(0, "agwp gate --attestations ../proof --json > ../report.json");
+    String build = new ObjectMapper().readTree(site.directory.resolve("report.json").toFile()).at("/checks/0/job_id").asText();
+    String verify = "agwp verify ../proof --key ../keys/worker.pub --artifact ";
+
+    site.shell("agwp jobs artifacts " + build + " -o ../out && test -L ../out/dist/current");
+    assertThat(site.expect(0, verify + "../out/dist/.bin/x")).contains("is the artifact dist/v1/libx.so.1 of check build");
+    assertThat(site.expect(1, "printf libx.so.1 > ../text; " + verify + "../text")).contains("is not an artifact");
+  }
+
+  @Test
+  void no_file_is_written_through_a_link_of_another_check_or_of_the_commit() throws IOException {
+    site.shell("ln -s ../elsewhere tracked");
+    site.commit("""
+        checks:
+          link: {run: mkdir -p dist/v1 && touch dist/v1/a && ln -s v1 dist/current, artifacts: [dist]}
+          file: {run: mkdir -p dist/current && touch dist/current/b, artifacts: [dist]}
+          both: {after: [link, file], run: exit 0}
+          replace: {run: rm tracked && mkdir tracked && touch a && ln -s ../a tracked/b, artifacts: [a, tracked]}
+          through: {after: [replace], run: exit 0}
+        """);
+    site.worker("--run-checks --concurrency 2");
+
+    assertThat(site.expect(2, "agwp gate")).contains("cannot create the link dist/current", "tracked is a file or a symbolic link");
+  }
+
+  @Test
   void a_rerun_of_the_producer_invalidates_and_reruns_its_consumer() throws IOException {
     site.commit("checks: {build: {run: echo $AGWP_JOB_ID > id, artifacts: id}, smoke: {after: [build], run: test -s id}}");
     site.worker("--run-checks");

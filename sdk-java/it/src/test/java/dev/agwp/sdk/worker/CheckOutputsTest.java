@@ -142,6 +142,8 @@ final class CheckOutputsTest {
       TOKEN    | { head -c 2097150 /dev/zero; echo "$TOKEN"; } > out/leak
       TOKEN    | echo '<a>hunter2&amp;&lt;</a>' > out/leak
       TOKEN    | touch "out/leak-$TOKEN"
+      TOKEN    | echo "$TOKEN" > out/leak; ln -s leak out/link
+      TOKEN    | ln -s clean "out/leak-$TOKEN"
       KEY      | echo $KEY > out/leak
       DATABASE | echo db-password > out/leak
       ACCOUNT  | echo account-key > out/leak

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.app.AgwpCommand.Ran;
+import dev.agwp.attestation.Sha256;
 import dev.agwp.server.job.artifact.ArtifactCalls;
 import dev.agwp.server.testing.Api;
 import dev.agwp.server.testing.TestDatabase;
@@ -111,6 +112,46 @@ final class JobsArtifactsTest {
     database.change("update job_artifact set name = '../outside/f' where name = 'empty'");
     assertThat(artifacts().err()).contains("must be a relative path");
     assertThat(outside).isEmptyDirectory();
+  }
+
+  @Test
+  void links_stay_links_and_bring_what_they_lead_to() throws IOException {
+    Stream.of("lib/v1/libx.so.1", "unrelated").forEach(name -> job.upload(name, "code"));
+    uploadLink("lib/current", "v1/");
+    uploadLink("bin/libx.so", "../lib/current/libx.so.1");
+
+    assertThat(artifacts("bin").out().lines())
+        .containsExactly(out("lib/v1/libx.so.1").toString(), out("bin/libx.so").toString(), out("lib/current").toString());
+    assertThat(Files.readSymbolicLink(out("bin/libx.so"))).hasToString("../lib/current/libx.so.1");
+    assertThat(out("bin/libx.so")).hasContent("code");
+    assertThat(artifacts().status()).isZero();
+
+    Files.delete(out("bin/libx.so"));
+    Files.writeString(out("bin/libx.so"), "mine");
+    assertThat(artifacts().err()).contains("libx.so exists and differs");
+    assertThat(artifacts("--overwrite").status()).isZero();
+    assertThat(out("bin/libx.so")).isSymbolicLink();
+  }
+
+  @Test
+  void a_link_that_leaves_the_artifacts_is_reported_and_not_created() throws IOException {
+    Files.createSymbolicLink(Files.createDirectory(out("")).resolve("own"), directory);
+    job.upload("file", "x");
+    uploadLink("absolute", directory.toString());
+    uploadLink("parent", "..");
+    uploadLink("through", "own");
+    uploadLink("long", "./".repeat(3000) + "file");
+
+    Ran ran = artifacts();
+
+    assertThat(ran.status()).isOne();
+    assertThat(ran.err().lines()).hasSize(4).allMatch(line -> line.contains("does not lead to an artifact"));
+    assertThat(out("").toFile().list()).containsExactlyInAnyOrder("file", "own");
+  }
+
+  private void uploadLink(String name, String target) {
+    byte[] content = target.getBytes(UTF_8);
+    job.append(name, 0, content, body -> body.put("kind", "symlink").put("digest", Sha256.of(content))).ok();
   }
 
   private Path out(String name) {

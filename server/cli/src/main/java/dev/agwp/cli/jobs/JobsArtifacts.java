@@ -1,5 +1,7 @@
 package dev.agwp.cli.jobs;
 
+import static dev.agwp.cli.jobs.ArtifactSelection.matches;
+
 import dev.agwp.checks.run.SafeFiles;
 import dev.agwp.cli.client.Json;
 import dev.agwp.cli.client.RemoteCommand;
@@ -17,7 +19,9 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -70,14 +74,20 @@ final class JobsArtifacts extends RemoteCommand {
       return NOT_DONE;
     }
     try {
-      if (!overwrite && reportConflicts(selected)) {
+      ArtifactSelection selection = new ArtifactSelection(retries.api(server), all, selected);
+      if (!overwrite && reportConflicts(selection)) {
         return NOT_DONE;
       }
-      for (Artifact artifact : selected) {
-        Path file = download(server, artifact);
-        out().println(json ? Json.line(artifact) : DisplayText.printable(file.normalize().toString()));
+      for (Artifact file : selection.files()) {
+        download(server, file);
+        print(file);
       }
-      return DONE;
+      // The links come last, so no file is written through one.
+      SafeFiles.createLinks(directory, selection.targets());
+      selection.links().forEach(this::print);
+      selection.invalidLinks()
+          .forEach(name -> err().println(DisplayText.printable("The link " + name + " does not lead to an artifact, and was not created.")));
+      return selection.invalidLinks().isEmpty() ? DONE : NOT_DONE;
     } catch (IOException unwritable) {
       // The message of a FileSystemException can be just the path.
       String why = unwritable instanceof FileSystemException ? unwritable.toString().replace("java.nio.file.", "") : unwritable.getMessage();
@@ -86,12 +96,19 @@ final class JobsArtifacts extends RemoteCommand {
     }
   }
 
+  private void print(Artifact artifact) {
+    out().println(json ? Json.line(artifact) : DisplayText.printable(directory.resolve(artifact.getName()).normalize().toString()));
+  }
+
   /** Returns whether any artifact would replace something else. Checking all of them first avoids a mix of old and new files. */
-  private boolean reportConflicts(List<Artifact> artifacts) throws IOException {
+  private boolean reportConflicts(ArtifactSelection selection) throws IOException {
     boolean found = false;
-    for (Artifact artifact : artifacts) {
+    Map<String, String> targets = selection.targets();
+    for (Artifact artifact : Stream.concat(selection.files().stream(), selection.links().stream()).toList()) {
       Path file = SafeFiles.resolve(directory, artifact.getName());
-      if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !ArtifactDownload.isCopy(file, artifact)) {
+      String target = targets.get(artifact.getName());
+      if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)
+          && !(target == null ? ArtifactDownload.isCopy(file, artifact) : SafeFiles.isLink(file, target))) {
         err().println(DisplayText.printable(file.normalize() + " exists and differs from the artifact."));
         found = true;
       }
@@ -100,10 +117,6 @@ final class JobsArtifacts extends RemoteCommand {
       err().println("Nothing was downloaded. Specify another --output, or replace these files with --overwrite.");
     }
     return found;
-  }
-
-  private static boolean matches(Artifact artifact, String fileOrDirectory) {
-    return (artifact.getName() + "/").startsWith(fileOrDirectory.endsWith("/") ? fileOrDirectory : fileOrDirectory + "/");
   }
 
   private void printList(List<Artifact> artifacts) {
@@ -119,7 +132,7 @@ final class JobsArtifacts extends RemoteCommand {
     }
   }
 
-  private Path download(Server server, Artifact artifact) throws IOException {
+  private void download(Server server, Artifact artifact) throws IOException {
     Path file = SafeFiles.resolve(directory, artifact.getName());
     if (overwrite || !ArtifactDownload.isCopy(file, artifact)) {
       write(server, artifact, file);
@@ -127,7 +140,6 @@ final class JobsArtifacts extends RemoteCommand {
     if (Boolean.TRUE.equals(artifact.getExecutable()) && !file.toFile().setExecutable(true, false)) {
       err().println("Warning: cannot make " + DisplayText.printable(artifact.getName()) + " executable.");
     }
-    return file;
   }
 
   /** A file gets its name only after its digest is checked, so a failed download neither looks complete nor destroys an existing file. */

@@ -30,6 +30,8 @@ export const artifactsOf = (job) => all(`${jobPath(job.job_id)}/artifacts`, 'art
 
 /** @param {Artifact} artifact */
 export function download(artifact) {
+  // A browser would save the target's name as the content of a file.
+  if (artifact.kind === 'symlink') return h('span', { class: 'muted' }, 'Symbolic link');
   const button = downloadButton('Download', artifact.name.slice(artifact.name.lastIndexOf('/') + 1), () => content(artifact));
   button.setAttribute('aria-label', `Download ${artifact.name}`);
   return button;

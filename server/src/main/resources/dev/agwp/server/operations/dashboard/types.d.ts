@@ -97,6 +97,7 @@ export interface Artifact {
   name: string;
   size: number;
   digest: string;
+  kind: string;
 }
 
 export interface Gate {

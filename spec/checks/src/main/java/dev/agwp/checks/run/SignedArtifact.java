@@ -11,11 +11,12 @@ import java.util.Comparator;
  * An artifact, as a statement lists it.
  *
  * @param digest of its content, as {@code sha256:HEX}
- * @param kind {@value #FILE}, or {@value #JUNIT} for a test report, which other checks do not receive
+ * @param kind {@value #FILE}, {@value #SYMLINK} for a link whose content is its target, or {@value #JUNIT} for a test report
  */
 public record SignedArtifact(String name, String digest, boolean executable, String kind) {
   public static final String FILE = "file";
   public static final String JUNIT = "junit";
+  public static final String SYMLINK = "symlink";
 
   private static final String PREFIX = "sha256:";
 
@@ -30,9 +31,14 @@ public record SignedArtifact(String name, String digest, boolean executable, Str
     return json.put("executable", executable).put("kind", kind);
   }
 
+  /** Returns whether dependent checks receive this artifact. */
+  public boolean isPassedOn() {
+    return kind.equals(FILE) || kind.equals(SYMLINK);
+  }
+
   /** Returns one digest for the artifacts that dependent checks receive from a check. */
   public static String digest(Collection<SignedArtifact> artifacts) {
-    return CanonicalJson.digest(JsonNodeFactory.instance.arrayNode().addAll(artifacts.stream().filter(artifact -> artifact.kind.equals(FILE))
+    return CanonicalJson.digest(JsonNodeFactory.instance.arrayNode().addAll(artifacts.stream().filter(SignedArtifact::isPassedOn)
         .sorted(Comparator.comparing(SignedArtifact::name)).map(SignedArtifact::toJson).toList()));
   }
 }

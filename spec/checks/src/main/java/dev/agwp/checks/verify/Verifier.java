@@ -177,7 +177,9 @@ public final class Verifier {
         boolean tested = findings.stream().filter(consumer -> !consumer.check().optional() && consumer.check().files().receives().contains(name))
             .allMatch(consumer -> consumer.accepted().stream()
                 .anyMatch(each -> candidate.statement().artifactsDigest().equals(each.statement().received().get(name))));
-        Optional<SignedArtifact> artifact = candidate.statement().artifacts().stream().filter(each -> each.digest().equals(digest)).findFirst();
+        // The digest of a link is that of its target's name, so a file with that text must not match.
+        Optional<SignedArtifact> artifact = candidate.statement().artifacts().stream()
+            .filter(each -> each.digest().equals(digest) && !each.kind().equals(SignedArtifact.SYMLINK)).findFirst();
         if (tested && artifact.isPresent()) {
           return Optional.of(artifact.get().name() + " of check " + name);
         }

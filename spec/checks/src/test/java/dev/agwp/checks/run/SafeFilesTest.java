@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,16 @@ final class SafeFilesTest {
 
     assertThatThrownBy(() -> SafeFiles.create(root, name)).isInstanceOf(IOException.class);
     assertThat(directory.resolve("outside")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"..", "own", "missing"})
+  void no_link_is_left_if_one_leads_outside_or_dangles(String target) throws IOException {
+    Path root = Files.createDirectory(directory.resolve("root"));
+    Files.createSymbolicLink(root.resolve("own"), directory);
+
+    assertThatThrownBy(() -> SafeFiles.createLinks(root, Map.of("a", "b", "b", target))).hasMessageContaining("does not lead to an artifact");
+    assertThat(root.toFile().list()).containsExactly("own");
   }
 
   @Test

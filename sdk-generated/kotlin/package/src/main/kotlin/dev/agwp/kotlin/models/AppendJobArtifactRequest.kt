@@ -39,7 +39,7 @@ import com.fasterxml.jackson.annotation.JsonValue
  * @param offset How many bytes of the file precede `data`, 0 to 1099511627776.
  * @param `data` Up to 1 MiB of the file. Base64-encoded in JSON. Omit it for an empty file.
  * @param executable Whether the file is executable. Any chunk of the file can set this. Defaults to false.
- * @param kind Either `file`, or `junit` for a JUnit XML report. Any chunk of the file can set this. Defaults to file.
+ * @param kind One of `file`, `junit` for a JUnit XML report, and `symlink` (since 2.0.0) for a symbolic link, whose content is its target. Any chunk of the file can set this. Defaults to file.
  * @param digest The SHA-256 of the whole file, as `sha256:` followed by 64 lower-case hex digits. Send it with the last chunk only.
  */
 
@@ -76,7 +76,7 @@ data class AppendJobArtifactRequest (
     @get:JsonProperty("executable")
     val executable: kotlin.Boolean? = null,
 
-    /* Either `file`, or `junit` for a JUnit XML report. Any chunk of the file can set this. Defaults to file. */
+    /* One of `file`, `junit` for a JUnit XML report, and `symlink` (since 2.0.0) for a symbolic link, whose content is its target. Any chunk of the file can set this. Defaults to file.  */
     @param:JsonProperty("kind")
     @get:JsonProperty("kind")
     val kind: ArtifactKind? = null,

@@ -36,7 +36,7 @@ import com.fasterxml.jackson.annotation.JsonProperty
  * @param propertySize How many bytes the file has.
  * @param digest The SHA-256 of the file as the worker reported it, as `sha256:<64 lower-case hex digits>`.
  * @param executable Whether the file is executable.
- * @param kind Either `file`, or `junit` for a JUnit XML report. Later releases may add values.
+ * @param kind One of `file`, `junit` for a JUnit XML report, and `symlink` for a symbolic link, whose content is its target. Later releases may add values.
  * @param jobName The `name` of that job. Absent if it has none.
  */
 
@@ -68,7 +68,7 @@ data class Artifact (
     @get:JsonProperty("executable")
     val executable: kotlin.Boolean,
 
-    /* Either `file`, or `junit` for a JUnit XML report. Later releases may add values. */
+    /* One of `file`, `junit` for a JUnit XML report, and `symlink` for a symbolic link, whose content is its target. Later releases may add values.  */
     @param:JsonProperty("kind")
     @get:JsonProperty("kind")
     val kind: kotlin.String,

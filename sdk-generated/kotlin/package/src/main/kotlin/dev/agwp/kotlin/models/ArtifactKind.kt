@@ -34,7 +34,7 @@ import kotlin.jvm.JvmStatic
 /**
  * What an artifact contains.
  *
- * Values: FILE,JUNIT
+ * Values: FILE,JUNIT,SYMLINK
  */
 
 enum class ArtifactKind(@get:JsonValue val value: kotlin.String) {
@@ -43,7 +43,10 @@ enum class ArtifactKind(@get:JsonValue val value: kotlin.String) {
     FILE("file"),
 
     @JsonProperty(value = "junit")
-    JUNIT("junit");
+    JUNIT("junit"),
+
+    @JsonProperty(value = "symlink")
+    SYMLINK("symlink");
 
     /**
      * Override [toString()] to avoid using the enum variable name as the value, and instead use

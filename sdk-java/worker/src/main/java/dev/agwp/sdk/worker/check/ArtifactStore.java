@@ -29,4 +29,7 @@ public interface ArtifactStore {
 
   /** Uploads a file under a name. */
   SignedArtifact upload(Path file, String name, String kind) throws IOException;
+
+  /** Uploads a symbolic link. */
+  SignedArtifact uploadLink(String name, String target) throws IOException;
 }

@@ -1,5 +1,6 @@
 package dev.agwp.sdk.worker.check;
 
+import dev.agwp.checks.run.ArtifactLinks;
 import dev.agwp.checks.run.PathPatterns;
 import dev.agwp.checks.run.SignedArtifact;
 import dev.agwp.checks.run.TestSummary;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The artifacts and test reports of one try, after its script has ended. */
 final class CheckOutputs {
@@ -18,6 +20,7 @@ final class CheckOutputs {
 
   private final CheckJob job;
   private final Map<String, Path> artifacts = new TreeMap<>();
+  private final Map<String, String> links = new TreeMap<>();
   private final Map<String, Path> reports = new TreeMap<>();
   private final Optional<TestSummary> tests;
   private final List<String> problems = new ArrayList<>();
@@ -32,7 +35,8 @@ final class CheckOutputs {
     TestReports found = new TestReports(job, workspace);
     found.problem().ifPresent(problems::add);
     // A report that is also among the artifacts is passed on unmasked, under its own name.
-    found.maskedCopies().forEach((name, copy) -> reports.put(job.mask(artifacts.containsKey(name) ? name + ".junit" : name), copy));
+    found.maskedCopies()
+        .forEach((name, copy) -> reports.put(job.mask(artifacts.containsKey(name) || links.containsKey(name) ? name + ".junit" : name), copy));
     tests = found.summary(scriptPassed);
     if (!scriptPassed) {
       for (String leak : leaks) {
@@ -45,18 +49,29 @@ final class CheckOutputs {
   private void findArtifacts(Workspace workspace, SecretScanner scanner) {
     try {
       PathPatterns patterns = new PathPatterns(job.spec().files().artifacts());
-      Map<String, Path> found = OutputFiles.find(workspace.checkout(), patterns);
-      for (Map.Entry<String, Path> file : found.entrySet()) {
-        scanner.find(file.getKey(), file.getValue()).ifPresentOrElse(
-            secret -> leaks.add("the artifact " + file.getKey() + " contains the secret " + secret
-                + " and is not stored; keep the secret out of the file, or the file out of artifacts"),
-            () -> artifacts.put(file.getKey(), file.getValue()));
+      OutputFiles found = OutputFiles.find(workspace.checkout(), patterns);
+      for (Map.Entry<String, Path> file : found.files().entrySet()) {
+        if (!found.links().containsKey(file.getKey())) {
+          scanner.find(file.getKey(), file.getValue())
+              .ifPresentOrElse(secret -> leak(file.getKey(), secret), () -> artifacts.put(file.getKey(), file.getValue()));
+        }
       }
+      found.links().forEach((name, target) -> scanner.findInLink(name, target)
+          .ifPresentOrElse(secret -> leak(name, secret), () -> links.put(name, target)));
+      // A link to a file with a secret would dangle.
+      ArtifactLinks stored = new ArtifactLinks(artifacts.keySet(), links);
+      links.entrySet().removeIf(link -> !leaks.isEmpty() && stored.resolve(link.getKey(), link.getValue()).isEmpty());
       problems.addAll(leaks);
-      patterns.unmatched(found.keySet()).stream().findFirst().ifPresent(pattern -> problems.add("no file matches the artifact " + pattern));
+      patterns.unmatched(Stream.concat(found.files().keySet().stream(), found.links().keySet().stream()).toList()).stream().findFirst()
+          .ifPresent(pattern -> problems.add("no file matches the artifact " + pattern));
     } catch (IOException invalid) {
       problems.add("among the artifacts, " + invalid.getMessage());
     }
+  }
+
+  private void leak(String name, String secret) {
+    leaks.add("the artifact " + name + " contains the secret " + secret
+        + " and is not stored; keep the secret out of the file, or the file out of artifacts");
   }
 
   /** Returns why the check fails even if its script has passed. */
@@ -74,6 +89,9 @@ final class CheckOutputs {
     List<SignedArtifact> uploaded = new ArrayList<>();
     try {
       upload(artifacts, SignedArtifact.FILE, uploaded);
+      for (Map.Entry<String, String> link : links.entrySet()) {
+        uploaded.add(job.artifacts().uploadLink(link.getKey(), link.getValue()));
+      }
     } catch (ArtifactStore.RejectedException rejected) {
       problems.add(0, String.valueOf(rejected.getMessage()));
       return uploaded;

@@ -1,5 +1,6 @@
 package dev.agwp.sdk.worker.check;
 
+import dev.agwp.checks.run.ArtifactLinks;
 import dev.agwp.checks.run.ArtifactName;
 import dev.agwp.checks.run.PathPatterns;
 import java.io.IOException;
@@ -11,20 +12,25 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
-/** Finds the files that a script has left in its checkout. The checkout is hostile, so no link may lead out of it. */
-final class OutputFiles {
-  private OutputFiles() {}
-
+/**
+ * The files that a script has left in its checkout. The checkout is hostile, so no link may lead out of it.
+ *
+ * @param files the real path of each file, and of each link to a file, by name
+ * @param links the target of each link that stays among these files and their directories, by name
+ */
+record OutputFiles(Map<String, Path> files, Map<String, String> links) {
   /**
-   * Returns the real path of each matching file, by its name.
+   * Finds the matching files and links.
    *
    * @throws IOException with a message for the check's author, if a match cannot be an artifact
    */
-  static Map<String, Path> find(Path checkout, PathPatterns patterns) throws IOException {
+  static OutputFiles find(Path checkout, PathPatterns patterns) throws IOException {
     Path root = checkout.toRealPath();
     Map<String, Path> files = new TreeMap<>();
+    Map<String, String> links = new TreeMap<>();
     Files.walkFileTree(root, new SimpleFileVisitor<>() {
       @Override
       public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
@@ -36,7 +42,13 @@ final class OutputFiles {
       public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
         String name = root.relativize(file).toString();
         if (patterns.matches(name)) {
-          files.put(name, regularFile(root, file, name));
+          checkName(name);
+          if (attributes.isSymbolicLink()) {
+            links.put(name, Files.readSymbolicLink(file).toString());
+          }
+          if (!Files.isDirectory(file) || !SystemFiles.realPath(file).startsWith(root)) {
+            files.put(name, regularFile(root, file, name));
+          }
         }
         return FileVisitResult.CONTINUE;
       }
@@ -49,14 +61,33 @@ final class OutputFiles {
         return FileVisitResult.CONTINUE;
       }
     });
-    return files;
+    return new OutputFiles(files, inside(files.keySet(), links));
   }
 
-  private static Path regularFile(Path root, Path file, String name) throws IOException {
+  /** A link to a file counts as a file for the links that lead to it, because it is stored either way: as a link, or as a copy. */
+  private static Map<String, String> inside(Set<String> files, Map<String, String> links) throws IOException {
+    Map<String, String> toDirectories = new TreeMap<>(links);
+    toDirectories.keySet().removeAll(files);
+    ArtifactLinks artifacts = new ArtifactLinks(files, toDirectories);
+    Map<String, String> inside = new TreeMap<>();
+    for (Map.Entry<String, String> link : links.entrySet()) {
+      if (artifacts.resolve(link.getKey(), link.getValue()).isPresent()) {
+        inside.put(link.getKey(), link.getValue());
+      } else if (toDirectories.containsKey(link.getKey())) {
+        throw new IOException(link.getKey() + " is not a relative link to a directory of stored files; list that directory too, or use tar");
+      }
+    }
+    return inside;
+  }
+
+  private static void checkName(String name) throws IOException {
     Optional<String> problem = name.contains("\uFFFD") ? Optional.of("is not valid in the worker's locale") : ArtifactName.problem(name);
     if (problem.isPresent()) {
       throw new IOException("the name of " + name + " " + problem.get());
     }
+  }
+
+  private static Path regularFile(Path root, Path file, String name) throws IOException {
     Path real = SystemFiles.realPath(file);
     if (!real.startsWith(root) || !Files.isRegularFile(real, LinkOption.NOFOLLOW_LINKS) || !Files.isReadable(real)) {
       throw new IOException(name + " is neither a readable file nor a relative link to one in the checkout; pack it with tar");

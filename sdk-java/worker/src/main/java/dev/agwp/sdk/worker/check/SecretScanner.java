@@ -57,6 +57,11 @@ final class SecretScanner {
     return found;
   }
 
+  /** Returns the name of a secret that a link's name or target contains. */
+  Optional<String> findInLink(String name, String target) {
+    return findIn(bytesOf(name)).or(() -> findIn(bytesOf(target)));
+  }
+
   private Optional<String> findIn(String bytes) {
     return namesByPattern.entrySet().stream().filter(pattern -> bytes.contains(pattern.getKey())).map(Map.Entry::getValue).findFirst();
   }

@@ -36,7 +36,7 @@ final class TestReports {
     }
     try {
       PathPatterns patterns = new PathPatterns(declared);
-      Map<String, Path> found = OutputFiles.find(workspace.checkout(), patterns);
+      Map<String, Path> found = OutputFiles.find(workspace.checkout(), patterns).files();
       // A directory of reports also has other files.
       found.keySet().removeIf(name -> !name.endsWith(".xml") && !declared.contains(name));
       found.forEach((name, file) -> read(name, file, declared.contains(name)));
