@@ -22,7 +22,7 @@ final class GateSetupTest {
       site.environment.put("ORIGIN", directory + "/Ada's $shop.git");
       site.shell("""
           git init -q --bare -b main "$ORIGIN" && git remote add origin "$ORIGIN"
-          printf 'test:\\n\\ttrue\\n' > Makefile
+          printf 'test:\\n\\tgrep -q test Makefile\\n' > Makefile
           agwp init
           """);
 
