@@ -27,6 +27,25 @@ final class InitTest {
       git add api.yaml && agwp init && git add . && git commit -qm 'Add the API'
       """;
   private static final String BREAK_API = "sed -i /offers/d api.yaml";
+  /** In each language, web depends on core. */
+  private static final String WORKSPACES = """
+      mkdir -p {js,rust}/{core,web}/src rust/web/benches go/{core,web}
+      echo '{"workspaces": ["js/*"]}' > package.json
+      echo '{"name": "core", "main": "dist.js", "scripts": {"build": "cp src/index.js dist.js"}}' > js/core/package.json
+      echo '{"name": "web", "devDependencies": {"core": "*"}, "scripts": {"test": "node --watch src/index.js"}}' > js/web/package.json
+      touch js/core/src/index.js && echo 'require("core")' > js/web/src/index.js
+      printf 'audit=false\\nupdate-notifier=false\\n' > .npmrc && npm install --package-lock-only
+
+      echo 'module shop.example/root' > go.mod
+      echo 'module shop.example/core' > go/core/go.mod && echo 'package core' > go/core/core.go
+      printf 'module shop.example/web\\nreplace shop.example/core => ../core\\n' > go/web/go.mod
+      printf 'package web\\nimport _ "shop.example/core"\\n' > go/web/web.go && (cd go/web && go mod tidy)
+
+      echo 'workspace.members = ["rust/*"]' > Cargo.toml
+      echo 'package.name = "base"' > rust/core/Cargo.toml && echo 'pub fn run() {}' > rust/core/src/lib.rs
+      printf '[package]\\nname = "web"\\n[dependencies]\\nbase.path = "../core"\\n[[bench]]\\nname = "load"\\n' > rust/web/Cargo.toml
+      touch rust/web/benches/load.rs && echo 'extern crate base; fn main() { base::run() }' > rust/web/src/main.rs && cargo generate-lockfile
+      """;
 
   private final GateSite site;
 
@@ -44,6 +63,22 @@ final class InitTest {
     site.expect(0, NEXT_STEP);
     site.shell("echo 'exit 1' > test/run");
     assertThat(site.expect(1, NEXT_STEP)).contains("Failed: test.");
+  }
+
+  @Test
+  void each_package_of_a_workspace_passes_with_only_its_inputs_and_fails_with_its_dependency() {
+    Command.installed("npm", "npm");
+    Command.installed("go", "golang");
+    Command.installed("cargo", "cargo");
+    site.environment.put("RUSTUP_HOME", System.getenv().getOrDefault("RUSTUP_HOME", System.getProperty("user.home") + "/.rustup"));
+    site.shell(WORKSPACES);
+    assertThat(site.shell("agwp init")).contains("!js/web/*/*", "!go/web/*.go", "!rust/web/*/*");
+
+    assertThat(site.expect(0, NEXT_STEP)).contains("6 checks passed");
+
+    site.shell("echo broken | tee -a js/core/src/index.js go/core/core.go rust/core/src/lib.rs");
+    assertThat(site.expect(1, NEXT_STEP)).containsPattern("javascript-web +failed").containsPattern("go-web +failed")
+        .containsPattern("cargo-web +failed");
   }
 
   @Test

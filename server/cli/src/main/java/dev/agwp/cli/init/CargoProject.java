@@ -19,6 +19,9 @@ final class CargoProject implements ProjectType {
     boolean locked = project.has("Cargo.lock");
     boolean downloads = locked ? project.mentions(List.of("Cargo.lock"), "(?m)^source = ")
         : project.mentions(project.find("(.*/)?Cargo\\.toml"), "dependencies");
-    return List.of(SuggestedCheck.of("test", "cargo test --workspace" + (locked ? " --locked" : "")).withNetwork(downloads));
+    String options = locked ? " --locked" : "";
+    List<SuggestedCheck> perCrate = new CargoWorkspace(project).checks(options);
+    List<SuggestedCheck> checks = perCrate.isEmpty() ? List.of(SuggestedCheck.of("test", "cargo test --workspace" + options)) : perCrate;
+    return checks.stream().map(check -> check.withNetwork(downloads)).toList();
   }
 }

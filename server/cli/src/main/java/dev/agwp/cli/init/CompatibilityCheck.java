@@ -1,5 +1,6 @@
 package dev.agwp.cli.init;
 
+import static dev.agwp.cli.init.ShellCommands.quoted;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
@@ -30,12 +31,8 @@ final class CompatibilityCheck {
     }
     // The option would override the project's own setting.
     String breaks = project.mentions(SETTINGS, "(?m)^breaks *:") ? "" : " --breaks old-clients,wire-only";
-    String paths = documents.stream().map(path -> quoted(path.matches("[-@].*") ? "./" + path : path)).collect(joining(" \\\n  "));
+    String paths = documents.stream().map(ShellCommands::path).collect(joining(" \\\n  "));
     String script = SCRIPT.formatted(quoted(project.defaultBranch()), breaks, paths);
     return Optional.of(SuggestedCheck.of("api-compatibility", script.lines().toList()).withHistory(true));
-  }
-
-  private static String quoted(String word) {
-    return word.matches("[\\w./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

@@ -19,7 +19,9 @@ final class GoProject implements ProjectType {
     // The pattern ./... stops at the boundary of a module.
     String packages = project.has("go.work") ? "$(go list -m -f '{{.Path}}/...')" : "./...";
     boolean downloads = !project.has("vendor/modules.txt") && project.mentions(project.find("(.*/)?go\\.mod"), "(?m)^(require|toolchain)\\b");
-    return List.of(SuggestedCheck.of("lint", "go vet " + packages).withNetwork(downloads),
-        SuggestedCheck.of("test", "go test " + packages).withNetwork(downloads));
+    List<SuggestedCheck> perModule = new GoWorkspace(project).checks();
+    List<SuggestedCheck> checks =
+        perModule.isEmpty() ? List.of(SuggestedCheck.of("lint", "go vet " + packages), SuggestedCheck.of("test", "go test " + packages)) : perModule;
+    return checks.stream().map(check -> check.withNetwork(downloads)).toList();
   }
 }

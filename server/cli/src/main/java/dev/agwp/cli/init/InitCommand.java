@@ -19,6 +19,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "init", mixinStandardHelpOptions = true, usageHelpAutoWidth = true,
     description = {"Writes checks.yaml for this repository. Needs no server.",
         "Recognizes Maven, Gradle, npm, pnpm, Yarn, Python, Go, Cargo and Make projects in the root of the repository, and never overwrites a file.",
+        "Writes a check for each package of a workspace, and names the queue after the repository.",
         "Adds a compatibility check if git tracks OpenAPI documents."},
     footer = {"", "Exit status: 0 written, 1 not written, 2 usage error."})
 @SuppressWarnings("NullAway.Init") // picocli sets the fields.
@@ -65,6 +66,7 @@ public final class InitCommand implements Callable<Integer> {
     if (!template.typesWithoutChecks().isEmpty()) {
       out.println(ChecksTemplate.nothingToRun(template.typesWithoutChecks()));
     }
+    template.notes().forEach(out::println);
     out.println("Next, try the checks: agwp gate --local --dirty");
     out.println("Then adjust the file to your needs, and commit it.");
   }

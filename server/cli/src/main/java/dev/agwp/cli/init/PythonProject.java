@@ -1,6 +1,6 @@
 package dev.agwp.cli.init;
 
-import static java.util.stream.Collectors.joining;
+import static dev.agwp.cli.init.ShellCommands.options;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
@@ -13,14 +13,17 @@ import java.util.List;
  * environment the user has activated or configured.
  */
 final class PythonProject implements ProjectType {
-  private static final String PYPROJECT = "pyproject.toml";
+  static final String PYPROJECT = "pyproject.toml";
+  static final String UV_ENVIRONMENT = "export UV_PROJECT_ENVIRONMENT=.venv";
   private static final List<String> BUILD_FILES = List.of(PYPROJECT, "setup.py", "setup.cfg");
   private static final String TEST_FILES = "(.*/)?(test_[^/]*|[^/]*_test|conftest)\\.py";
-  private static final String VERSION_FROM_GIT = "setuptools[-_]scm|use_scm_version|hatch-vcs|flit[-_]scm|versioneer|versioningit|dunamai"
+  static final String VERSION_FROM_GIT = "setuptools[-_]scm|use_scm_version|hatch-vcs|flit[-_]scm|versioneer|versioningit|dunamai"
       + "|dynamic-versioning|git-versioning|\\bpbr\\b|source\\s*=\\s*.scm.";
   private static final List<String> NEW_ENVIRONMENT = List.of("python3 -m venv .venv", "source .venv/bin/activate");
   /** It also runs tests for unittest, which before Python 3.12 succeeds if it finds none. */
-  private static final String PYTEST = "python -m pytest";
+  static final String PYTEST = "python -m pytest";
+  private static final List<String> ONLY_DEPENDENCIES = List.of("# This application is not a package, so install only its dependencies.",
+      "[ -e setup.py ] || echo 'import setuptools; setuptools.setup(packages=[])' > setup.py");
 
   @Override
   public String name() {
@@ -35,7 +38,12 @@ final class PythonProject implements ProjectType {
   @Override
   public List<SuggestedCheck> checks(Project project) {
     JsonNode pyproject = project.parse(PYPROJECT, new TomlMapper());
-    boolean uv = project.has("uv.lock") || (pyproject.has("project") && pyproject.path("tool").has("uv") && !project.has("poetry.lock"));
+    boolean uv = project.has("uv.lock") || pyproject.at("/tool/uv").has("workspace")
+        || (pyproject.has("project") && pyproject.path("tool").has("uv") && !project.has("poetry.lock"));
+    List<SuggestedCheck> perPackage = new UvWorkspace(project, pyproject).checks();
+    if (!perPackage.isEmpty()) {
+      return perPackage;
+    }
     boolean poetry = !uv && (project.has("poetry.lock") || pyproject.path("tool").has("poetry"));
     PythonTestDependencies needs = new PythonTestDependencies(project, pyproject, !uv && !poetry);
     boolean django = project.has("manage.py") && !needs.hasPytest();
@@ -46,10 +54,10 @@ final class PythonProject implements ProjectType {
     boolean addPytest = !django && !needs.hasPytest();
     List<String> script;
     if (uv) {
-      script = List.of("export UV_PROJECT_ENVIRONMENT=.venv", uvRun(project, pyproject, needs) + (addPytest ? " --with pytest " : " ") + test);
+      script = List.of(UV_ENVIRONMENT, uvRun(project, pyproject, needs) + (addPytest ? " --with pytest " : " ") + test);
     } else {
       script = new ArrayList<>(NEW_ENVIRONMENT);
-      script.addAll(poetry ? poetryInstall(needs) : pipInstall(project, pyproject, needs));
+      script.addAll(poetry ? poetryInstall(project, pyproject, needs) : pipInstall(project, pyproject, needs));
       if (addPytest) {
         script.add("python -m pip install pytest");
       }
@@ -63,8 +71,9 @@ final class PythonProject implements ProjectType {
         + options("--group", needs.names(Kind.GROUP)) + options("--extra", needs.names(Kind.EXTRA));
   }
 
-  private static List<String> poetryInstall(PythonTestDependencies needs) {
-    return List.of("poetry install" + options("--with", needs.names(Kind.GROUP)) + options("--extras", needs.names(Kind.EXTRA)));
+  private static List<String> poetryInstall(Project project, JsonNode pyproject, PythonTestDependencies needs) {
+    return List.of("poetry install" + (PythonLayout.lacksPoetryPackage(project, pyproject) ? " --no-root" : "")
+        + options("--with", needs.names(Kind.GROUP)) + options("--extras", needs.names(Kind.EXTRA)));
   }
 
   private static List<String> pipInstall(Project project, JsonNode pyproject, PythonTestDependencies needs) {
@@ -80,13 +89,12 @@ final class PythonProject implements ProjectType {
     String extras = String.join(",", needs.names(Kind.EXTRA));
     boolean installable = project.has("setup.py") || pyproject.has("project") || pyproject.has("build-system");
     String packages = (installable ? extras.isEmpty() ? " -e ." : " -e '.[" + extras + "]'" : "") + options("--group", needs.names(Kind.GROUP));
+    if (installable && PythonLayout.isAmbiguous(project, pyproject)) {
+      commands.addAll(ONLY_DEPENDENCIES);
+    }
     if (!packages.isEmpty()) {
       commands.add("python -m pip install" + packages);
     }
     return commands;
-  }
-
-  private static String options(String option, List<String> values) {
-    return values.stream().map(value -> " " + option + " " + value).collect(joining());
   }
 }

@@ -1,8 +1,12 @@
 package dev.agwp.cli.init;
 
-import java.util.regex.Pattern;
+import static java.util.stream.Collectors.joining;
 
-/** Judges the commands that a project defines itself, in package.json or a Makefile. */
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Judges the commands that a project defines itself, in package.json or a Makefile, and quotes words for new ones. */
 final class ShellCommands {
   private static final Pattern QUOTED = Pattern.compile("\"[^\"$`]*\"|'[^']*'");
   private static final String CONSTANT = "\\s*(?:(?:echo|printf|exit|true|false|:)(?:\\s[^;&|]*)?)?";
@@ -10,6 +14,7 @@ final class ShellCommands {
   /** A command that contains another {@code exit} can fail before it reaches its end. */
   private static final Pattern IGNORED_FAILURE =
       Pattern.compile("(?!.*\\bexit [^0]).*(?:\\|\\||;)\\s*(?:true|:|exit 0|echo\\b[^;&|]*)\\s*", Pattern.DOTALL);
+  private static final Pattern SIMPLE_COMMAND = Pattern.compile("(?:\"[^\"]*+\"|'[^']*+'|[<>]&|[^;&|\\n])++");
 
   private ShellCommands() {}
 
@@ -17,5 +22,29 @@ final class ShellCommands {
   static boolean checksSomething(String command) {
     String unquoted = QUOTED.matcher(command).replaceAll("text");
     return !ONLY_CONSTANTS.matcher(unquoted).matches() && !IGNORED_FAILURE.matcher(unquoted).matches();
+  }
+
+  /** Splits a script at its operators and line breaks. */
+  static List<String> split(String script) {
+    return SIMPLE_COMMAND.matcher(script).results().map(command -> command.group().strip()).filter(command -> !command.isEmpty()).toList();
+  }
+
+  static String quoted(String word) {
+    return word.matches("[\\w./@:-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+
+  /** Quotes a path from the root so that no program reads it as an option or as a file of arguments. */
+  static String path(String path) {
+    return quoted(path.isEmpty() ? "." : path.matches("(?s)[-@].*") ? "./" + path : path);
+  }
+
+  /** Returns the command that changes from the root to a directory, if one is needed. */
+  static Stream<String> enter(String directory) {
+    return directory.isEmpty() ? Stream.empty() : Stream.of("cd " + path(directory));
+  }
+
+  /** Repeats an option for each value, with a space before it. */
+  static String options(String option, List<String> values) {
+    return values.stream().map(value -> " " + option + " " + quoted(value)).collect(joining());
   }
 }

@@ -1,20 +1,13 @@
 package dev.agwp.cli.init;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.agwp.checks.file.ChecksFile;
-import dev.agwp.checks.run.RunSpec;
-import dev.agwp.testing.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,17 +15,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The checks that {@code agwp init} writes, as the gate reads them. */
-final class ChecksTemplateTest {
+final class ChecksTemplateTest extends TemplateFixture {
   private static final String VENV = "python3 -m venv .venv\nsource .venv/bin/activate\n";
 
   private static final String OPENAPI = "openapi: 3.1.0\npaths:\n  /orders: {}\n";
 
-  private final Path root;
-
-  ChecksTemplateTest(@TempDir Path root) {
-    Command.installed("git", "git");
-    this.root = root;
-    git("init", "-q");
+  ChecksTemplateTest(@TempDir Path directory) throws IOException {
+    super(directory);
   }
 
   @Test
@@ -158,9 +147,78 @@ final class ChecksTemplateTest {
   }
 
   @Test
+  void an_application_that_is_not_a_package_installs_only_its_dependencies() throws IOException {
+    write("pyproject.toml", "[project]\nname = 'site'\ndependencies = ['django']", "manage.py", "", "site/settings.py", "", "docs/conf.py", "");
+    assertThat(script("test")).isEqualTo(VENV + "python -m pip install -e .\npython manage.py test");
+
+    write("templates/base.html", "");
+    assertThat(script("test")).contains("setuptools.setup(packages=[])' > setup.py\npython -m pip install -e .\n");
+
+    write("pyproject.toml", "[project]\nname = 'site'\n[tool.setuptools]\npackages = ['site']");
+    assertThat(script("test")).doesNotContain("setup.py");
+
+    write("pyproject.toml", "[tool.poetry]\nname = 'web-shop'");
+    assertThat(script("test")).contains("poetry install --no-root\n");
+    write("src/web_shop/__init__.py", "");
+    assertThat(script("test")).contains("poetry install\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      jest --watchAll | npm run test -- --watch=false --watchAll=false
+      tsc && cross-env A=1 jest --watch --coverage | npm run test -- --watch=false --watchAll=false
+      react-scripts test --watchAll | npm run test -- --watch=false --watchAll=false
+      vitest watch | npm run test -- --run
+      vitest -w | npm run test -- --run
+      mocha -w test | npm run test -- --watch=false
+      tsc --noEmit --watch | npm run test -- --watch false
+      karma start | npm run test -- --single-run
+      ng test | npm run test -- --watch=false
+      node --test --watch test/ | node --test test/
+      npm run unit | npm run unit -- --watch=false --watchAll=false
+      jest --watchAll=false | npm run test
+      jest -w 2 --watchman | npm run test
+      vitest | npm run test
+      vitest run watch | npm run test
+      karma start --single-run | npm run test
+      ng test --no-watch | npm run test
+      """)
+  void a_watch_mode_is_switched_off(String script, String command) throws IOException {
+    write("package.json", "{\"scripts\": {\"unit\": \"jest --watch\", \"test\": " + new TextNode(script) + "}}");
+
+    assertThat(script("test")).isEqualTo(command);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"jest --watch && eslint .", "nodemon --exec 'mocha'", "tsc -b -w", "run-p unit:*", "concurrently 'tsc -w' 'jest --watch'",
+      "cypress open", "ava --watch", "npm run test && npm run unit:all"})
+  void a_watch_mode_that_stays_on_is_reported_unless_there_is_a_script_for_ci(String script) throws IOException {
+    String scripts = "{\"scripts\": {\"unit:all\": \"jest --watch\", \"test\": " + new TextNode(script);
+    write("package.json", scripts + "}}");
+    assertThatThrownBy(this::checks).hasMessageContaining("Omitted the script test of package.json, because it runs in watch mode");
+
+    write("package.json", scripts + ", \"test:ci\": \"jest\"}}");
+    assertThat(script("test")).isEqualTo("npm run test:ci");
+    assertThat(template().notes()).isEmpty();
+  }
+
+  @Test
+  void the_queue_is_named_after_origin_or_else_the_main_work_tree() throws IOException {
+    write("pom.xml", "");
+    git("add", ".");
+    git("-c", "user.name=a", "-c", "user.email=a@agwp.example", "commit", "-q", "-m", "Start");
+    git("worktree", "add", "-q", "../feature");
+    assertThat(ChecksTemplate.of(new Project(root.resolveSibling("feature"))).queue()).isEqualTo("shop");
+
+    git("remote", "add", "origin", "git@git.example:acme/1.10.git");
+    assertThat(file().checks()).singleElement().satisfies(check -> assertThat(check.queue()).isEqualTo("1.10"));
+  }
+
+  @Test
   void make_has_checks_for_the_targets_that_do_something() throws IOException {
     write("Makefile", "lint:\n\tsh -n app.sh\n\nunit test: \\\n  app\ncheck:\n\t./check\n");
     assertThat(template().toYaml()).isEqualTo("""
+        defaults: {queue: shop}
         checks:
           lint:
             inputs: ["**", "!*.md"]
@@ -290,37 +348,5 @@ final class ChecksTemplateTest {
 
     git("symbolic-ref", "refs/remotes/origin/HEAD", "refs/remotes/origin/release/2");
     assertThat(script("api-compatibility")).contains("\nbranch=release/2\n");
-  }
-
-  private ChecksTemplate template() {
-    return ChecksTemplate.of(new Project(root));
-  }
-
-  private Map<String, RunSpec> checks() {
-    ChecksFile file = ChecksFile.parse(template().toYaml().getBytes(UTF_8), "checks.yaml");
-    assertThat(file.warnings()).isEmpty();
-    Map<String, RunSpec> checks = new LinkedHashMap<>();
-    file.checks().forEach(check -> checks.put(check.name(), RunSpec.of(check.payload())));
-    return checks;
-  }
-
-  private RunSpec check(String name) {
-    return checks().get(name);
-  }
-
-  private String script(String name) {
-    return check(name).script().strip();
-  }
-
-  private void write(String... pathsAndContents) throws IOException {
-    for (int i = 0; i < pathsAndContents.length; i += 2) {
-      Path file = root.resolve(pathsAndContents[i]);
-      Files.createDirectories(file.getParent());
-      Files.writeString(file, pathsAndContents[i + 1]);
-    }
-  }
-
-  private void git(String... arguments) {
-    Command.run(root, Stream.concat(Stream.of("git"), Stream.of(arguments)).toList()).orThrow();
   }
 }
