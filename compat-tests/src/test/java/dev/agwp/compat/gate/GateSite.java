@@ -114,6 +114,14 @@ final class GateSite implements AutoCloseable {
     return Files.readString(directory.resolve(name + ".out"));
   }
 
+  /** Makes the site's commands run a script, with the program's arguments, before the program itself. */
+  void wrap(String program, String script) throws IOException {
+    Path wrapper = Files.createDirectories(directory.resolve("wrappers")).resolve(program);
+    Files.writeString(wrapper, "#!/bin/bash\n" + script + "\nexec " + shell("type -P " + program) + " \"$@\"\n");
+    Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwxr-xr-x"));
+    environment.put("PATH", wrapper.getParent() + ":" + environment.get("PATH"));
+  }
+
   /** Runs a script in the repository. */
   Finished run(String script) {
     return Command.run(process(List.of("bash", "-eo", "pipefail", "-c", script)));

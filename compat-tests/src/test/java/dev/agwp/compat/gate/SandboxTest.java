@@ -129,7 +129,7 @@ final class SandboxTest {
           """);
       String worker = "ag-worker --server http://127.0.0.1:1 --queue checks --checkout . --key ../keys/worker.pem --run-checks";
 
-      assertThat(site.expect(2, "PATH=$PWD/../broken:$PATH " + worker)).contains("cannot start: bwrap: No permissions", "AppArmor");
+      assertThat(site.expect(2, "PATH=$PWD/../broken:$PATH " + worker)).contains("cannot start: bwrap: No permissions", "0.5.0 or later", "AppArmor");
       assertThat(site.expect(2, worker + " --mount ../link:/keys")).contains("checks could read the worker's key or token");
       assertThat(site.expect(2, worker + " --cache ../keys")).contains("checks could read the worker's key or token");
       assertThat(site.expect(2, worker + " --env AGWP_TOKEN")).contains("does not start with AGWP_");

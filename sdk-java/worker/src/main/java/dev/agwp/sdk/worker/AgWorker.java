@@ -26,6 +26,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -171,8 +172,10 @@ final class AgWorker implements Callable<Integer> {
     LineBuffer out = new LineBuffer(command.commandLine().getOut(), WAITING_LINES_MAX);
     LineBuffer warnings = Warnings.goTo(command.commandLine().getErr());
     ProgressLines progress = new ProgressLines(out, json);
+    // Creating the worker can take long, and reports its progress.
+    out.start();
     try (AgwpClient client = server.client(); Worker worker = worker(client, progress)) {
-      out.start(worker::pause, worker::resume);
+      out.throttle(worker::pause, worker::resume);
       Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(worker, progress, out, warnings), "ag-worker-stop"));
       toolchainReporter.ifPresent(ToolchainReporter::start);
       progress.ready(server.uri(), queues, label());
@@ -272,9 +275,9 @@ final class AgWorker implements Callable<Integer> {
 
   private JobHandler handler(AgwpClient client, ProgressLines progress) throws InterruptedException {
     if (checks.isEnabled()) {
-      CheckRunner runner = checkRunner(progress);
+      CheckRunner runner = checkRunner(progress, progress::preparing);
       toolchainReporter = Optional.of(toolchainReporter(runner, client, progress));
-      return checkHandler(runner, client, server::tokens, new AnonymousAccessWarning(server, progress::warning));
+      return checkHandler(runner, client, server::tokens, new AnonymousAccessWarning(server, progress::warning), progress);
     }
     if (commandLine.isEmpty()) {
       throw new IllegalArgumentException("Missing required parameter: 'COMMAND'. For the run checks of agwp gate, specify --run-checks instead.");
@@ -287,7 +290,7 @@ final class AgWorker implements Callable<Integer> {
     return new CheckoutHandler(checkout, commandHandler(secrets, progress), progress);
   }
 
-  CheckRunner checkRunner(ProgressLines progress) throws InterruptedException {
+  CheckRunner checkRunner(ProgressLines progress, Consumer<String> slowSteps) throws InterruptedException {
     if (repository == null) {
       throw new IllegalArgumentException("--run-checks requires --checkout REPOSITORY");
     }
@@ -296,7 +299,7 @@ final class AgWorker implements Callable<Integer> {
           "--run-checks accepts no COMMAND, --retry-exit-codes or --failed-exit-codes: each check has its own script and retries");
     }
     List<Path> credentials = Stream.concat(Stream.ofNullable(keyFile), server.tokenFile().stream()).toList();
-    return checks.runner(new GitCheckout(GitRepository.of(repository), killGrace), killGrace, credentials, progress::warning);
+    return checks.runner(new GitCheckout(GitRepository.of(repository), killGrace), killGrace, credentials, progress::warning, slowSteps);
   }
 
   ToolchainReporter toolchainReporter(CheckRunner runner, AgwpClient client, ProgressLines progress) {
@@ -304,8 +307,9 @@ final class AgWorker implements Callable<Integer> {
     return new ToolchainReporter(client, queues, label(), () -> runner.toolchain().orElse("none"), progress::warning);
   }
 
-  JobHandler checkHandler(CheckRunner runner, AgwpClient client, Supplier<List<String>> tokens, Runnable beforeNetworkAccess) {
-    return new RunCheckHandler(runner, job -> new ServerArtifacts(client, job, label()), output, tokens, key(), beforeNetworkAccess);
+  JobHandler checkHandler(CheckRunner runner, AgwpClient client, Supplier<List<String>> tokens, Runnable beforeNetworkAccess,
+      ProgressLines progress) {
+    return new RunCheckHandler(runner, job -> new ServerArtifacts(client, job, label()), output, tokens, key(), beforeNetworkAccess, progress);
   }
 
   private CommandHandler commandHandler(Supplier<List<String>> secrets, ProgressLines progress) {

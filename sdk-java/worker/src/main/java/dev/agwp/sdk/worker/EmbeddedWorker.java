@@ -10,6 +10,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine;
 
@@ -28,9 +29,10 @@ public final class EmbeddedWorker implements AutoCloseable {
    * Tests the sandbox, which needs no server yet.
    *
    * @param arguments the options of ag-worker
+   * @param slowSteps receives the progress of a slow start, such as the pull of an image
    * @throws IllegalArgumentException if an option is invalid or the sandbox cannot start
    */
-  public EmbeddedWorker(List<String> arguments, PrintStream log) throws InterruptedException {
+  public EmbeddedWorker(List<String> arguments, PrintStream log, Consumer<String> slowSteps) throws InterruptedException {
     try {
       new CommandLine(options).setExpandAtFiles(false).parseArgs(arguments.toArray(String[]::new));
     } catch (CommandLine.ParameterException invalid) {
@@ -38,9 +40,9 @@ public final class EmbeddedWorker implements AutoCloseable {
     }
     options.output.printTo(log);
     lines = new LineBuffer(new PrintWriter(log, true, StandardCharsets.UTF_8), Integer.MAX_VALUE);
-    lines.start(() -> {}, () -> {});
+    lines.start();
     progress = new ProgressLines(lines, options.json);
-    runner = options.checkRunner(progress);
+    runner = options.checkRunner(progress, slowSteps);
   }
 
   /**
@@ -50,7 +52,7 @@ public final class EmbeddedWorker implements AutoCloseable {
    * @throws IllegalArgumentException if an option is invalid
    */
   public void start(AgwpClient client, URI server, String token) {
-    Worker worker = options.builder(client, progress).handler(options.checkHandler(runner, client, () -> List.of(token), () -> {}));
+    Worker worker = options.builder(client, progress).handler(options.checkHandler(runner, client, () -> List.of(token), () -> {}, progress));
     Thread claims = new Thread(worker::run, "agwp-claims");
     claims.setUncaughtExceptionHandler((thread, failure) -> progress.warning("the worker stopped: " + failure));
     ToolchainReporter toolchain = options.toolchainReporter(runner, client, progress);

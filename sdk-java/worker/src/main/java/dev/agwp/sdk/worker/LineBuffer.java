@@ -16,17 +16,24 @@ final class LineBuffer {
   /** With the one that is being written. */
   private final Queue<String> lines = new ArrayDeque<>();
   private Runnable pause = () -> {};
-  private Runnable resume;
+  private Runnable resume = () -> {};
 
   LineBuffer(PrintWriter out, int linesMax) {
     this.out = out;
     this.linesMax = linesMax;
   }
 
-  /** Lines that were added before this call wait for it. */
-  synchronized void start(Runnable whenFull, Runnable whenEmpty) {
+  /** Sets who is paused. */
+  synchronized void throttle(Runnable whenFull, Runnable whenEmpty) {
     pause = whenFull;
     resume = whenEmpty;
+    if (lines.size() >= linesMax) {
+      pause.run();
+    }
+  }
+
+  /** Lines that were added before this call wait for it. */
+  void start() {
     Thread writer = new Thread(this::writeAll, "agwp-lines");
     writer.setDaemon(true);
     writer.start();

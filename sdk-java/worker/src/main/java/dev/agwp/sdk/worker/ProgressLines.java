@@ -42,6 +42,14 @@ final class ProgressLines implements WorkerListener {
     say(event("warning").put("detail", text), "Warning: " + text);
   }
 
+  void preparing(String text) {
+    say(event("preparing").put("detail", text), text);
+  }
+
+  void preparing(Job job, String text) {
+    say(event("preparing", job).put("detail", text), job.getJobId() + ": " + text);
+  }
+
   void checkoutNotRemoved(Job job, String detail) {
     say(event("checkout_not_removed", job).put("detail", detail), job.getJobId() + ": could not remove the checkout: " + detail);
   }

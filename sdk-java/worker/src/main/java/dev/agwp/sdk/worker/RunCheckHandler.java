@@ -41,16 +41,18 @@ final class RunCheckHandler implements JobHandler {
   private final Supplier<List<String>> maskedValues;
   private final @Nullable SigningKey key;
   private final Runnable beforeNetworkAccess;
+  private final ProgressLines progress;
 
   /** @param beforeNetworkAccess is called before each check that can use the network */
   RunCheckHandler(CheckRunner runner, Function<ClaimedJob, ArtifactStore> artifacts, OutputOptions output, Supplier<List<String>> tokens,
-      @Nullable SigningKey key, Runnable beforeNetworkAccess) {
+      @Nullable SigningKey key, Runnable beforeNetworkAccess, ProgressLines progress) {
     this.runner = runner;
     this.artifacts = artifacts;
     this.output = output;
     this.maskedValues = () -> Stream.concat(tokens.get().stream(), runner.maskedValues().stream()).toList();
     this.key = key;
     this.beforeNetworkAccess = beforeNetworkAccess;
+    this.progress = progress;
   }
 
   @Override
@@ -68,7 +70,7 @@ final class RunCheckHandler implements JobHandler {
           beforeNetworkAccess.run();
         }
         result = runner.run(new CheckJob(requireNonNullElse(job.job().getName(), ""), spec, JobSubjects.commit(job.job()).orElseThrow(),
-            JobVariables.of(job), artifacts.apply(job), log, secrets, output.isStored()));
+            JobVariables.of(job), artifacts.apply(job), log, line -> reportProgress(job, line, logDigest), secrets, output.isStored()));
       } catch (SetupException failed) {
         log.write((failed.getMessage() + "\n").getBytes(UTF_8));
         SetupFailure failure = failed.failure();
@@ -81,6 +83,15 @@ final class RunCheckHandler implements JobHandler {
     Outcome outcome = (result.passed() ? Outcome.passed(summary) : Outcome.failed(summary)).withResult(jobResult(result));
     return new CommandRun(List.of("bash", "-eo", "pipefail", "-c", spec.script()), startedAt, Instant.now(), result.exitStatus(), result.passed(),
         logDigest.finish(), result.warnings(), result.statementFields()).attest(job, outcome, key);
+  }
+
+  private void reportProgress(ClaimedJob job, String line, OutputDigest logDigest) {
+    progress.preparing(job.job(), line);
+    try (OutputStream log = output.open(job, Map.of(), maskedValues, logDigest)) {
+      log.write((line + "\n").getBytes(UTF_8));
+    } catch (IOException failure) {
+      progress.warning("cannot write to the log of " + job.job().getJobId() + ": " + failure.getMessage());
+    }
   }
 
   /** The tests are the summary if they explain the outcome. Otherwise, the end of the output is. */

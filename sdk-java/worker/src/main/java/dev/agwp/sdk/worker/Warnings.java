@@ -22,7 +22,8 @@ final class Warnings extends OutputStream {
   /** From now on, in this process. What is added to the answer itself is never dropped. */
   static LineBuffer goTo(PrintWriter err) {
     Warnings warnings = new Warnings(new LineBuffer(err, WAITING_LINES_MAX));
-    warnings.lines.start(() -> warnings.isFull = true, () -> warnings.isFull = false);
+    warnings.lines.throttle(() -> warnings.isFull = true, () -> warnings.isFull = false);
+    warnings.lines.start();
     System.setErr(new PrintStream(warnings, true, StandardCharsets.UTF_8));
     return warnings.lines;
   }

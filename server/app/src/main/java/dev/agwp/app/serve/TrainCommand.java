@@ -89,7 +89,7 @@ public final class TrainCommand implements Callable<Integer> {
     git(repository, "commit refs/heads/main\ncommitter Training <training@example.com> 0 +0000\ndata 0\n", "fast-import");
     String commit = git(repository, "", "rev-parse", "main");
     Path checks = Files.writeString(state.resolve("checks.yaml"), "checks: {unit: {run: echo passed, checkout: [no-submodules, no-lfs]}}");
-    services.startWorker(List.of("--queue=checks", "--sandbox=none", "--inherit-env"));
+    services.startWorker(List.of("--queue=checks", "--sandbox=none", "--inherit-env"), line -> {});
     StringWriter output = new StringWriter();
     if (new CommandLine(Agwp.class).setOut(new PrintWriter(output)).setErr(new PrintWriter(output)).execute("gate", "--server=" + services.uri(),
         "--token-file=" + state.resolve(LocalServer.TOKEN), "--commit=" + commit, "--timeout=2m", checks.toString()) != 0) {

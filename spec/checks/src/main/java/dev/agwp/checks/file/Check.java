@@ -32,6 +32,12 @@ public record Check(String name, ObjectNode fields, boolean optional, RunSpec.Fi
     return RunSpec.isIn(payload());
   }
 
+  /** Returns the image that a {@code run} check of any version names, or the empty string. */
+  public String image() {
+    return payload().propertyStream().filter(member -> member.getKey().startsWith(RunSpec.KEY_PREFIX))
+        .map(member -> member.getValue().path("image").asText()).findFirst().orElse("");
+  }
+
   /** Returns whether the result for another commit can stand for this check. */
   public boolean hasInputs() {
     return !files().inputs().isEmpty();

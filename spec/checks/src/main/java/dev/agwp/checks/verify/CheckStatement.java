@@ -153,6 +153,11 @@ public final class CheckStatement {
       differences.add("it does not say how the check ran, so the worker did not have --run-checks");
     } else if (expected.isRun()) {
       compare("checked-out commit", fields.at("/execution/commit").asText(), reusedFrom(commit).orElse(commit).id(), differences);
+      String image = expected.image();
+      if (!image.isEmpty()) {
+        compare("image", fields.at("/execution/image").asText(), image, differences);
+        compare("sandbox", fields.at("/execution/sandbox").asText(), "container", differences);
+      }
       expected.files().receives().stream().filter(name -> !hasReceived(name, passed.getOrDefault(name, List.of())))
           .forEach(name -> differences.add("it did not receive the artifacts of the " + name + " that passed"));
     }

@@ -13,8 +13,10 @@ import java.util.stream.Collectors;
 
 /** Runs scripts in Linux namespaces, with the programs of the worker's machine. */
 final class BubblewrapSandbox implements Sandbox {
-  static final String REMEDY = "Install the package bubblewrap, 0.5 or later. It needs Linux and user namespaces: Ubuntu 24.04 allows them only with "
-      + "an AppArmor profile, and Docker and Kubernetes forbid them by default. See server/docs/sandbox.md, or use --sandbox container.";
+  /** Version 0.5.0 added --perms and --chmod. Overlays need 0.11.0, but the worker can copy caches instead. */
+  static final String REMEDY = "Install the package bubblewrap, 0.5.0 or later; bwrap --version prints the version. It needs Linux and user "
+      + "namespaces: Ubuntu 24.04 allows them only with an AppArmor profile, and Docker and Kubernetes forbid them by default. "
+      + "See server/docs/sandbox.md, or use --sandbox container.";
   /** The script must be able to open /dev/stdout, which is a pipe that root owns. */
   private static final String DROP_ROOT = "chmod o+w /proc/self/fd/1 && exec setpriv --clear-groups --inh-caps=-setuid,-setgid \"$@\"";
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
@@ -61,15 +63,14 @@ final class BubblewrapSandbox implements Sandbox {
 
   @Override
   public List<String> prepare(Workspace workspace, boolean network, List<String> command) throws IOException, InterruptedException {
-    Path bubblewrap = HostCommand.find("bwrap").orElseThrow(() -> new IOException("bwrap is not on the PATH"));
-    List<String> line = new ArrayList<>(List.of(bubblewrap.toString(), "--die-with-parent", "--unshare-pid", "--as-pid-1", "--unshare-ipc",
+    List<String> line = new ArrayList<>(List.of(HostCommand.require("bwrap"), "--die-with-parent", "--unshare-pid", "--as-pid-1", "--unshare-ipc",
         "--unshare-uts", "--hostname", "localhost", "--unshare-cgroup-try", "--cap-drop", "ALL"));
     Path resolver = SystemFiles.realPath(ResolverFile.PATH);
     List<Mount> all = new ArrayList<>(mounts);
     if (!network) {
       line.add("--unshare-net");
     } else if (privateNetwork) {
-      line.addAll(0, List.of(HostCommand.find("unshare").orElseThrow(() -> new IOException("unshare is not on the PATH")).toString(), "--net"));
+      line.addAll(0, List.of(HostCommand.require("unshare"), "--net"));
       if (!user.replacesRoot()) {
         // The worker sets the routes as root of the outer user namespace. The script is in an inner one, with the worker's IDs.
         line.addAll(1, List.of("--user", "--map-root-user"));
@@ -81,6 +82,7 @@ final class BubblewrapSandbox implements Sandbox {
       }
     }
     line.addAll(SystemFiles.arguments(hidden.get(), user, network));
+    line.addAll(ControlGroups.arguments(Path.of("/proc/self"), workspace));
     line.addAll(List.of("--proc", "/proc", "--dev", "/dev", "--perms", "1777", "--tmpfs", "/dev/shm"));
     for (Mount mount : workspace.isolate(user, all)) {
       String source = mount.source().toString();
@@ -90,7 +92,7 @@ final class BubblewrapSandbox implements Sandbox {
       line.addAll(switch (mount.mode()) {
         case READ_ONLY -> List.of("--ro-bind", source, target);
         case COPY -> List.of("--bind", source, target);
-        case OVERLAY -> List.of("--overlay-src", source, "--tmp-overlay", target, "--chmod", "0777", target);
+        case OVERLAY, MAPPED_OVERLAY -> List.of("--overlay-src", source, "--tmp-overlay", target, "--chmod", "0777", target);
       });
     }
     line.addAll(List.of("--remount-ro", "/", "--chdir", "/"));
@@ -100,7 +102,7 @@ final class BubblewrapSandbox implements Sandbox {
           "--reuid=" + user.uid(), "--regid=" + user.gid()));
     }
     line.addAll(command);
-    return line;
+    return MappedOwners.wrap(user, mounts, line);
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -17,12 +18,13 @@ import java.util.function.Supplier;
  * @param name the job's, or the empty string
  * @param variables the variables that describe the job
  * @param log receives the script's output and the worker's remarks, and masks secrets
+ * @param progress receives the reports of slow preparations, which belong in the log but not in the summary
  * @param maskedValues the secrets
  * @param storesOutput whether the server may receive test reports and the messages of failed tests
  */
 @NullMarked
 public record CheckJob(String name, RunSpec spec, String commit, Map<String, String> variables, ArtifactStore artifacts, OutputStream log,
-    Supplier<List<String>> maskedValues, boolean storesOutput) {
+    Consumer<String> progress, Supplier<List<String>> maskedValues, boolean storesOutput) {
   /** Masks the secrets in a text that reaches the server outside the log. */
   String mask(String text) {
     return RedactingStream.mask(text, maskedValues.get());

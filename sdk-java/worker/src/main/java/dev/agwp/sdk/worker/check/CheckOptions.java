@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.agwp.checks.run.RunSpec;
 import dev.agwp.sdk.nullness.NullMarked;
 import dev.agwp.sdk.worker.git.GitCheckout;
-import dev.agwp.sdk.worker.process.OutputTail;
 import dev.agwp.sdk.worker.process.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -27,8 +25,7 @@ import picocli.CommandLine.Spec;
 @NullMarked
 public final class CheckOptions {
   private static final List<String> DEPENDENT_OPTIONS =
-      List.of("--sandbox", "--image", "--mount", "--cache", "--env", "--secret", "--share-network", "--inherit-env", "--toolchain");
-  private static final Duration PROBE_TIMEOUT = Duration.ofMinutes(2);
+      List.of("--sandbox", "--image", "--allow-image", "--mount", "--cache", "--env", "--secret", "--share-network", "--inherit-env", "--toolchain");
 
   @Option(names = "--run-checks", description = "Run the run checks of agwp gate, each in a fresh checkout and sandbox, instead of COMMAND. Requires "
       + "--checkout.")
@@ -40,6 +37,11 @@ public final class CheckOptions {
 
   @Option(names = "--image", paramLabel = "IMAGE", description = "The image for --sandbox container, which must have bash (default: none).")
   private Optional<String> image = Optional.empty();
+
+  @Option(names = "--allow-image", paramLabel = "NAME",
+      description = "Let checks name an image of this repository, or below this prefix, such as ghcr.io/acme, or this one NAME@sha256:HEX. Such "
+          + "checks run with Podman or Docker, whatever --sandbox is. Repeatable (default: only --image).")
+  private List<String> allowedImages = new ArrayList<>();
 
   @Option(names = "--mount", paramLabel = "SOURCE[:TARGET]", description = "Show this file or directory to checks, read-only. Repeatable.")
   private List<String> mounts = new ArrayList<>();
@@ -88,32 +90,51 @@ public final class CheckOptions {
    *
    * @param credentials the worker's key and token files
    * @param warnings receives messages for the operator
+   * @param progressLines receives the reports of slow steps
    * @throws IllegalArgumentException if an option is invalid or the sandbox cannot start
    */
-  public CheckRunner runner(GitCheckout checkout, Duration killGrace, List<Path> credentials, Consumer<String> warnings) throws InterruptedException {
+  public CheckRunner runner(GitCheckout checkout, Duration killGrace, List<Path> credentials, Consumer<String> warnings,
+      Consumer<String> progressLines) throws InterruptedException {
     Map<String, String> offered = new LinkedHashMap<>();
     secrets.forEach(name -> offered.put(name, workerVariable("--secret", name)));
-    Map<String, String> environment = environment();
-    Sandbox sandbox = testedSandbox(credentials, warnings);
-    return new CheckRunner(checkout, sandbox, toolchain(sandbox), killGrace, environment, offered, warnings);
+    validateSandbox();
+    try {
+      CheckSandboxes sandboxes = testedSandboxes(credentials, warnings, new Progress(progressLines));
+      return new CheckRunner(checkout, sandboxes, toolchain(sandboxes.own().sandbox()), killGrace, offered, warnings);
+    } catch (IOException failure) {
+      String remedy = switch (kind) {
+        case "none" -> "Install bash.";
+        case "container" -> ContainerSandbox.REMEDY;
+        default -> BubblewrapSandbox.REMEDY;
+      };
+      throw new IllegalArgumentException("The sandbox (" + kind + ") cannot start: " + failure.getMessage() + "\n" + remedy, failure);
+    }
+  }
+
+  private boolean isolatesNothing() {
+    return kind.equals("none") && allowedImages.isEmpty();
   }
 
   private Optional<Toolchain> toolchain(Sandbox sandbox) {
-    if (!sandbox.isolates()) {
-      reject(List.of("--toolchain"), "has no effect with --sandbox none");
+    if (isolatesNothing()) {
       return Optional.empty();
     }
     if (toolchainName.filter(String::isBlank).isPresent()) {
       throw new IllegalArgumentException("--toolchain is empty; specify a name that changes with the tools, or omit the option");
     }
-    List<Mount> shown = Stream.concat(mounts.stream().map(argument -> Mount.parse("--mount", argument, Mount.Mode.READ_ONLY, Map.of())),
-        caches.stream().map(argument -> Mount.parse("--cache", argument, Mount.Mode.OVERLAY, Map.of()))).toList();
-    return Optional.of(new Toolchain(toolchainName, sandbox.image(), shown, variables.stream().map(variable -> variable.split("=", 2)[0]).toList()));
+    // Without a sandbox, only checks with an image have a toolchain, and the machine's programs are no part of it.
+    return Optional.of(new Toolchain(toolchainName, sandbox.isolates() ? sandbox.image() : Optional.of("none"), parseMounts(Map.of()),
+        variables.stream().map(variable -> variable.split("=", 2)[0]).toList()));
   }
 
-  private Map<String, String> environment() {
+  private List<Mount> parseMounts(Map<Path, String> hidden) {
+    return Stream.concat(mounts.stream().map(argument -> Mount.parse("--mount", argument, Mount.Mode.READ_ONLY, hidden)),
+        caches.stream().map(argument -> Mount.parse("--cache", argument, Mount.Mode.OVERLAY, hidden))).toList();
+  }
+
+  private Map<String, String> environment(boolean inContainer) {
     Map<String, String> environment = new LinkedHashMap<>();
-    if (kind.equals("container")) {
+    if (inContainer) {
       // The image may lack the worker's locale.
       environment.put("LANG", "C.UTF-8");
     } else if (!inheritEnvironment) {
@@ -151,69 +172,43 @@ public final class CheckOptions {
     return value;
   }
 
-  private Sandbox testedSandbox(List<Path> credentials, Consumer<String> warnings) throws InterruptedException {
+  private void validateSandbox() {
     switch (kind) {
-      case "none" -> reject(List.of("--image", "--mount", "--cache", "--share-network"), "has no effect with --sandbox none");
+      case "none" -> reject(List.of("--image", "--share-network"), "has no effect with --sandbox none");
       case "bubblewrap" -> reject(List.of("--image", "--inherit-env"), "has no effect with --sandbox bubblewrap");
       case "container" -> reject(List.of("--inherit-env"), "has no effect with --sandbox container");
       default -> throw new IllegalArgumentException("--sandbox must be bubblewrap, container or none, got " + kind);
     }
+    if (isolatesNothing()) {
+      reject(List.of("--mount", "--cache", "--toolchain"), "has no effect with --sandbox none");
+    }
     if (kind.equals("container") && image.isEmpty()) {
       throw new IllegalArgumentException("--sandbox container requires --image");
     }
-    try {
-      return kind.equals("none") ? probe(new NoSandbox(inheritEnvironment), List.of(), false, warnings) : isolatingSandbox(credentials, warnings);
-    } catch (IOException failure) {
-      String remedy = switch (kind) {
-        case "none" -> "Install bash.";
-        case "container" -> ContainerSandbox.REMEDY;
-        default -> BubblewrapSandbox.REMEDY;
-      };
-      throw new IllegalArgumentException("The sandbox (" + kind + ") cannot start: " + failure.getMessage() + "\n" + remedy, failure);
-    }
   }
 
-  private Sandbox isolatingSandbox(List<Path> credentials, Consumer<String> warnings) throws IOException, InterruptedException {
-    SandboxUser user = SandboxUser.forThisWorker();
-    Map<Path, String> hidden = hidden(credentials);
-    List<Mount> all = new ArrayList<>();
-    mounts.forEach(argument -> all.add(Mount.parse("--mount", argument, Mount.Mode.READ_ONLY, hidden)));
-    for (String argument : caches) {
-      Mount cache = Mount.parse("--cache", argument, Mount.Mode.OVERLAY, hidden);
-      boolean owned = cache.belongsTo(user);
-      if (!owned) {
-        warnings.accept("--cache " + argument + " is copied for every check. To avoid that: chown -R " + user.owner() + " " + cache.source());
-      }
-      all.add(owned ? cache : cache.asCopy());
-    }
-    List<Mount> overlays = all.stream().filter(mount -> mount.mode() == Mount.Mode.OVERLAY).toList();
+  private CheckSandboxes testedSandboxes(List<Path> credentials, Consumer<String> warnings, Progress progress)
+      throws IOException, InterruptedException {
+    Map<String, String> environment = environment(image.isPresent());
+    AllowedImages allowed = new AllowedImages(allowedImages);
+    boolean unsandboxed = kind.equals("none");
+    // Next to checks without a sandbox, a private network would protect nothing.
+    SandboxFactory factory = new SandboxFactory(parseMounts(hidden(credentials)), !shareNetwork && !unsandboxed, warnings, progress);
+    Optional<ContainerImage> ownImage = image.isPresent() ? Optional.of(ContainerImage.obtain(image.get(), progress)) : Optional.empty();
     Sandbox sandbox;
-    try {
-      sandbox = probe(create(user, all, credentials), overlays, false, warnings);
-    } catch (IOException failure) {
-      if (overlays.isEmpty()) {
-        throw failure;
-      }
-      sandbox = probe(create(user, all.stream().map(Mount::asCopy).toList(), credentials), overlays, false, warnings);
-      warnings.accept("caches are copied for every check, because overlays do not work here: " + failure.getMessage());
+    if (unsandboxed) {
+      sandbox = SandboxProbe.test(new NoSandbox(inheritEnvironment), List.of(), false, warnings, progress);
+    } else if (ownImage.isPresent()) {
+      sandbox = factory.container(ownImage.get(), ownImage.get().digest(), progress);
+    } else {
+      sandbox = factory.bubblewrap(() -> hidden(credentials).keySet(), progress);
     }
-    if (sandbox instanceof BubblewrapSandbox bubblewrap && !bubblewrap.missingPathEntries().isEmpty()) {
-      warnings.accept("checks cannot see these directories of PATH; add the toolchains that they need with --mount: "
-          + bubblewrap.missingPathEntries().stream().map(Path::toString).collect(Collectors.joining(", ")));
+    factory.testNetwork(sandbox, progress);
+    if (!allowedImages.isEmpty() && ContainerImage.findEngine().isEmpty()) {
+      warnings.accept("checks with an image cannot run: " + ContainerImage.NO_ENGINE);
     }
-    if (!shareNetwork) {
-      try {
-        probe(sandbox, List.of(), true, warnings);
-      } catch (IOException failure) {
-        warnings.accept("checks with network: true cannot run: " + failure.getMessage());
-      }
-    }
-    return sandbox;
-  }
-
-  private Sandbox create(SandboxUser user, List<Mount> all, List<Path> credentials) throws IOException, InterruptedException {
-    return image.isPresent() ? ContainerSandbox.of(image.get(), user, all, !shareNetwork)
-        : new BubblewrapSandbox(user, all, () -> hidden(credentials).keySet(), !shareNetwork);
+    return new CheckSandboxes(new CheckSandboxes.Selection(sandbox, environment),
+        new CheckSandboxes.Images(allowed, ownImage, factory, environment(true)));
   }
 
   /** Returns each credential both as its link and as the link's target, and the other paths that would expose the worker or other checks. */
@@ -227,22 +222,6 @@ public final class CheckOptions {
     hidden.put(SystemFiles.realPath(TemporaryDirectory.parent()), "the files of other checks");
     hidden.put(Path.of("/proc"), "the worker's environment");
     return hidden;
-  }
-
-  /** Runs a script that writes to its checkout and to the caches. */
-  private static Sandbox probe(Sandbox sandbox, List<Mount> caches, boolean network, Consumer<String> warnings)
-      throws IOException, InterruptedException {
-    Map<String, String> directories =
-        Map.of("DIRECTORIES", caches.stream().map(cache -> cache.target() + "\n").collect(Collectors.joining()) + ".");
-    OutputTail output = new OutputTail();
-    try (Workspace workspace = new Workspace("while IFS= read -r each; do : > \"$each/.agwp-probe\"; done <<< \"$DIRECTORIES\"", warnings)) {
-      if (new ScriptLauncher(sandbox, Duration.ZERO).run(workspace, network, directories, PROBE_TIMEOUT, output).orElse(1) != 0) {
-        throw new IOException(output.text());
-      }
-    } catch (SetupException failure) {
-      throw new IOException(failure.getMessage(), failure);
-    }
-    return sandbox;
   }
 
   private void reject(List<String> options, String reason) {

@@ -28,21 +28,21 @@ public final class CheckRunner {
   private static final int COMMAND_NOT_FOUND = 127;
 
   private final GitCheckout checkout;
-  private final Sandbox sandbox;
+  private final CheckSandboxes sandboxes;
   private final Optional<Toolchain> toolchain;
-  private final ScriptLauncher launcher;
+  private final Duration killGrace;
   private final Map<String, String> operatorVariables;
   private final Map<String, String> secrets;
   private final List<String> maskedValues;
   private final Consumer<String> warnings;
 
-  CheckRunner(GitCheckout checkout, Sandbox sandbox, Optional<Toolchain> toolchain, Duration killGrace, Map<String, String> operatorVariables,
-      Map<String, String> secrets, Consumer<String> warnings) {
+  CheckRunner(GitCheckout checkout, CheckSandboxes sandboxes, Optional<Toolchain> toolchain, Duration killGrace, Map<String, String> secrets,
+      Consumer<String> warnings) {
     this.checkout = checkout;
-    this.sandbox = sandbox;
+    this.sandboxes = sandboxes;
     this.toolchain = toolchain;
-    this.launcher = new ScriptLauncher(sandbox, killGrace);
-    this.operatorVariables = operatorVariables;
+    this.killGrace = killGrace;
+    this.operatorVariables = sandboxes.own().variables();
     this.secrets = secrets;
     this.maskedValues = Stream.of(checkout.secrets().stream(), secrets.values().stream().flatMap(Secrets::declared),
         Secrets.inVariables(operatorVariables).stream()).flatMap(values -> values).toList();
@@ -61,12 +61,14 @@ public final class CheckRunner {
 
   /** Runs a check until a try passes or its retries are exhausted. */
   public CheckResult run(CheckJob job) throws SetupException, IOException, InterruptedException {
-    Map<String, String> variables = variables(job);
+    CheckSandboxes.Selection selection = sandboxes.select(job.spec().image(), new Progress(job.progress()));
+    Sandbox sandbox = selection.sandbox();
+    Map<String, String> variables = variables(job, selection.variables());
     CheckResult failed = null;
     for (int tries = 1;; tries++) {
       CheckResult result;
       try {
-        result = runOnce(job, variables, tries);
+        result = runOnce(job, sandbox, variables, tries);
       } catch (SetupException failure) {
         if (failed == null) {
           throw failure;
@@ -76,7 +78,7 @@ public final class CheckRunner {
         return failed;
       }
       if (!result.passed()) {
-        job.remark("\n" + explain(job.spec(), result));
+        job.remark("\n" + explain(sandbox, job.spec(), result));
       }
       if (result.passed() || tries > job.spec().retries()) {
         return result;
@@ -86,8 +88,8 @@ public final class CheckRunner {
     }
   }
 
-  private Map<String, String> variables(CheckJob job) throws SetupException {
-    Map<String, String> variables = new LinkedHashMap<>(operatorVariables);
+  private Map<String, String> variables(CheckJob job, Map<String, String> defaults) throws SetupException {
+    Map<String, String> variables = new LinkedHashMap<>(defaults);
     variables.put("CI", "true");
     variables.putAll(job.variables());
     if (!job.spec().files().inputs().isEmpty()) {
@@ -106,16 +108,19 @@ public final class CheckRunner {
     return variables;
   }
 
-  private CheckResult runOnce(CheckJob job, Map<String, String> variables, int tries) throws SetupException, InterruptedException {
+  private CheckResult runOnce(CheckJob job, Sandbox sandbox, Map<String, String> variables, int tries) throws SetupException, InterruptedException {
     RunSpec spec = job.spec();
-    try (Workspace workspace = new Workspace(spec.script(), warnings)) {
-      GitCheckout.Result files = checkOut(job, workspace);
-      Map<String, String> received = receive(job, workspace);
+    Progress progress = new Progress(job.progress());
+    try (Workspace workspace = new Workspace(spec.script(), warnings, progress)) {
+      GitCheckout.Result files = progress.during("Fetching and checking out the commit", () -> checkOut(job, workspace));
+      Map<String, String> received = progress.during("Receiving artifacts", () -> receive(job, workspace));
       warn(job, files.warnings());
       // If the tools change while the script runs, the result must not count for the new ones.
-      Map<String, Object> execution = execution(job, files, tries);
-      toolchain.ifPresent(tools -> execution.put("toolchain", tools.fingerprint(variables)));
-      OptionalInt status = launcher.run(workspace, job, variables);
+      Map<String, Object> execution = execution(job, sandbox, files, tries);
+      // A check's PATH in its own image selects none of the worker's programs.
+      toolchain.filter(tools -> sandbox.isolates())
+          .ifPresent(tools -> execution.put("toolchain", tools.fingerprint(spec.image().isEmpty() ? variables : operatorVariables)));
+      OptionalInt status = new ScriptLauncher(sandbox, killGrace).run(workspace, job, variables);
       boolean scriptPassed = status.orElse(1) == 0;
       CheckOutputs outputs = new CheckOutputs(job, workspace, variables, scriptPassed);
       boolean passed = scriptPassed && outputs.problem().isEmpty();
@@ -139,7 +144,7 @@ public final class CheckRunner {
     }
   }
 
-  private Map<String, Object> execution(CheckJob job, GitCheckout.Result files, int tries) {
+  private static Map<String, Object> execution(CheckJob job, Sandbox sandbox, GitCheckout.Result files, int tries) {
     Map<String, Object> execution = new LinkedHashMap<>();
     execution.put("commit", job.commit());
     execution.put("tree", files.tree());
@@ -206,7 +211,7 @@ public final class CheckRunner {
     }
   }
 
-  private String explain(RunSpec spec, CheckResult result) {
+  private static String explain(Sandbox sandbox, RunSpec spec, CheckResult result) {
     if (result.problem().isPresent()) {
       return "The script passed, but the check fails: " + result.problem().get() + ".";
     }
@@ -216,7 +221,8 @@ public final class CheckRunner {
       text += " It saw only its inputs: " + String.join(", ", spec.files().inputs()) + ".";
     }
     if (sandbox.isolates() && result.exitStatus() == COMMAND_NOT_FOUND) {
-      text += " A program may be missing from the sandbox; the worker can add it with --mount.";
+      text += spec.image().isEmpty() ? " A program may be missing from the sandbox; the worker can add it with --mount."
+          : " A program may be missing from the check's image.";
     }
     return sandbox.isolates() && !spec.network() ? text + " It ran without network access; network: true allows it." : text;
   }

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Runs each script in a new container of one image, with Podman or else Docker. */
 final class ContainerSandbox implements Sandbox {
@@ -32,23 +31,6 @@ final class ContainerSandbox implements Sandbox {
     this.user = user;
     this.mounts = mounts;
     this.privateNetwork = privateNetwork;
-  }
-
-  /** Pulls the image if it is missing. Its ID is fixed here, so that statements stay true when the tag moves. */
-  static ContainerSandbox of(String image, SandboxUser user, List<Mount> mounts, boolean privateNetwork) throws IOException, InterruptedException {
-    String engine = Stream.of("podman", "docker").filter(name -> HostCommand.find(name).isPresent()).findFirst()
-        .orElseThrow(() -> new IOException("neither podman nor docker is on the PATH"));
-    String[] inspect = {engine, "image", "inspect", "--format", "{{.Id}}{{range .RepoDigests}} {{.}}{{end}}", "--", image};
-    String found;
-    try {
-      found = HostCommand.run(inspect);
-    } catch (IOException missing) {
-      HostCommand.run(engine, "pull", "--quiet", "--", image);
-      found = HostCommand.run(inspect);
-    }
-    List<String> names = List.of(found.split(" "));
-    String id = "sha256:" + names.get(0).replace("sha256:", "");
-    return new ContainerSandbox(engine, id, names.size() > 1 ? names.get(1) : id, user, mounts, privateNetwork);
   }
 
   @Override
@@ -92,17 +74,20 @@ final class ContainerSandbox implements Sandbox {
       // A name without a value unsets the variable, because restrict removes it from the client's environment.
       PROXY_VARIABLES.forEach(name -> line.addAll(List.of("--env", name)));
     }
-    for (Mount mount : workspace.isolate(user, podman ? mounts : mounts.stream().map(Mount::asCopy).toList())) {
+    if (!SeLinux.unreadableInContainers(mounts).isEmpty()) {
+      line.add("--security-opt=label=disable");
+    }
+    for (Mount mount : workspace.isolate(user, mounts)) {
       // Z relabels for SELinux, which only the workspace's own files may be.
       line.addAll(List.of("--volume", mount.source() + ":" + mount.target() + switch (mount.mode()) {
         case READ_ONLY -> mounts.contains(mount) ? ":ro" : ":ro,Z";
         case COPY -> ":Z";
-        case OVERLAY -> ":O";
+        case OVERLAY, MAPPED_OVERLAY -> ":O";
       }));
     }
     line.addAll(List.of("--entrypoint", command.get(0), imageId));
     line.addAll(command.subList(1, command.size()));
-    return line;
+    return MappedOwners.wrap(user, mounts, line);
   }
 
   @Override

@@ -47,6 +47,11 @@ final class HostCommand {
     return path().map(directory -> directory.resolve(program)).filter(file -> Files.isRegularFile(file) && Files.isExecutable(file)).findFirst();
   }
 
+  /** As {@link #find}, for a program that must be installed. */
+  static String require(String program) throws IOException {
+    return find(program).orElseThrow(() -> new IOException(program + " is not on the PATH")).toString();
+  }
+
   /** Returns the absolute directories of the worker's {@code PATH}. */
   static Stream<Path> path() {
     return Stream.of(System.getenv().getOrDefault("PATH", "/usr/bin:/bin").split(File.pathSeparator)).map(Path::of).filter(Path::isAbsolute);

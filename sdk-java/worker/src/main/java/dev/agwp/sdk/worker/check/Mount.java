@@ -16,6 +16,8 @@ record Mount(Path source, Path target, Mode mode) {
     READ_ONLY,
     /** Writable, behind an overlay that is thrown away. */
     OVERLAY,
+    /** As {@link #OVERLAY}, with the source's owner mapped to the sandbox user. Only root can do that. */
+    MAPPED_OVERLAY,
     /** Writable, as a copy that is thrown away. */
     COPY
   }
@@ -46,13 +48,23 @@ record Mount(Path source, Path target, Mode mode) {
     return new Mount(real, target, mode);
   }
 
-  Mount asCopy() {
-    return mode == Mode.OVERLAY ? new Mount(source, target, Mode.COPY) : this;
+  boolean isCache() {
+    return mode != Mode.READ_ONLY;
   }
 
-  /** An overlay keeps the owners of the files below it, so a script can change only those that are its own. */
-  boolean belongsTo(SandboxUser user) throws IOException, InterruptedException {
-    return HostCommand.run("find", source.toString(), "(", "!", "-user", String.valueOf(user.uid()), "-o", "!", "-group", String.valueOf(user.gid()),
-        ")", "-print", "-quit").isEmpty();
+  Mount asCopy() {
+    return isCache() ? new Mount(source, target, Mode.COPY) : this;
+  }
+
+  /** Returns this cache in a mode that lets the user change every file. An overlay keeps the owners of the files below it. */
+  Mount forUser(SandboxUser user) throws IOException, InterruptedException {
+    int uid = (Integer) Files.getAttribute(source, "unix:uid");
+    int gid = (Integer) Files.getAttribute(source, "unix:gid");
+    boolean owned = uid == user.uid() && gid == user.gid();
+    if (!(owned || user.replacesRoot()) || !HostCommand.run("find", source.toString(), "(", "!", "-user", Integer.toUnsignedString(uid), "-o", "!",
+        "-group", Integer.toUnsignedString(gid), ")", "-print", "-quit").isEmpty()) {
+      return asCopy();
+    }
+    return new Mount(source, target, owned ? Mode.OVERLAY : Mode.MAPPED_OVERLAY);
   }
 }

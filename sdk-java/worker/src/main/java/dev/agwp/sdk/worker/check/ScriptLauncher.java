@@ -189,7 +189,7 @@ final class ScriptLauncher {
     }
   }
 
-  private static String resource(String name) {
+  static String resource(String name) {
     try (InputStream content = requireNonNull(ScriptLauncher.class.getResourceAsStream(name))) {
       return new String(content.readAllBytes(), UTF_8);
     } catch (IOException unreadable) {

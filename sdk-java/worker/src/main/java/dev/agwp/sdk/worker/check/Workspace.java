@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -17,8 +18,21 @@ final class Workspace implements AutoCloseable {
   static final Path TMP = Path.of("/tmp");
 
   private final TemporaryDirectory directory;
+  /** Empty if caches are not copied. */
+  private final Optional<Progress> progress;
 
+  /** Creates the workspace of a check. */
+  Workspace(String script, Consumer<String> onDeleteFailure, Progress progress) throws IOException {
+    this(script, onDeleteFailure, Optional.of(progress));
+  }
+
+  /** Creates a workspace for testing a sandbox, in which an empty directory stands for each cache that a check would copy. */
   Workspace(String script, Consumer<String> onDeleteFailure) throws IOException {
+    this(script, onDeleteFailure, Optional.empty());
+  }
+
+  private Workspace(String script, Consumer<String> onDeleteFailure, Optional<Progress> progress) throws IOException {
+    this.progress = progress;
     directory = new TemporaryDirectory("ag-worker-", onDeleteFailure);
     try {
       for (Path each : List.of(checkout(), home(), tmp())) {
@@ -82,8 +96,12 @@ final class Workspace implements AutoCloseable {
     return all;
   }
 
-  private static Mount copy(Mount cache, Path copy) throws IOException, InterruptedException {
-    HostCommand.run("cp", "-RPp", cache.source().toString(), copy.toString());
+  private Mount copy(Mount cache, Path copy) throws IOException, InterruptedException {
+    if (progress.isPresent()) {
+      progress.get().during("Copying the cache " + cache.source(), () -> HostCommand.run("cp", "-RPp", cache.source().toString(), copy.toString()));
+    } else {
+      Files.createDirectory(copy);
+    }
     return new Mount(copy, cache.target(), cache.mode());
   }
 

@@ -111,7 +111,7 @@ final class ServicesTest {
 
   private OptionalInt run(String script, int timeoutSeconds, Service... services) throws Exception {
     RunSpec spec = new RunSpec(script, Map.of(), List.of(), false, List.of(), 0, timeoutSeconds, RunSpec.Files.NONE, "", List.of(services));
-    CheckJob job = new CheckJob("unit", spec, "", Map.of(), null, log, () -> List.of(SECRET), storesOutput);
+    CheckJob job = new CheckJob("unit", spec, "", Map.of(), null, log, line -> {}, () -> List.of(SECRET), storesOutput);
     try (Workspace workspace = new Workspace(script, warning -> {})) {
       return new ScriptLauncher(new NoSandbox(false), Duration.ofMinutes(2)).run(workspace, job, Map.of("KEY", SECRET, "SHARED", shared.toString()));
     }

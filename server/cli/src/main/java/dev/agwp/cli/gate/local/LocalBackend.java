@@ -70,7 +70,7 @@ public final class LocalBackend implements GateBackend {
         services = Optional.of(new LocalServices(state));
       }
       if (!plan) {
-        services.get().startWorker(workerArguments);
+        services.get().startWorker(workerArguments, messages);
       }
       server = Optional.of(connect.apply(services.get().uri(), services.get().token()));
     } catch (IOException | InterruptedException | IllegalArgumentException | AgwpException failed) {

@@ -99,9 +99,13 @@ public final class LocalOptions {
                 + "Give it a script, or gate without --local.");
       }
       arguments.add("--queue=" + check.queue());
-      // In a sandbox, the commit must not choose which of the user's variables it reads.
+      // In a sandbox, the commit must not choose which of the user's variables it reads, or what is pulled with the user's credentials.
       if (isUnsandboxed()) {
-        RunSpec.of(check.payload()).secrets().stream().filter(System.getenv()::containsKey).forEach(name -> arguments.add("--secret=" + name));
+        RunSpec spec = RunSpec.of(check.payload());
+        spec.secrets().stream().filter(System.getenv()::containsKey).forEach(name -> arguments.add("--secret=" + name));
+        if (!spec.image().isEmpty()) {
+          arguments.add("--allow-image=" + spec.image());
+        }
       }
     }
     return Stream.concat(arguments.stream(), workerOptions.stream()).toList();

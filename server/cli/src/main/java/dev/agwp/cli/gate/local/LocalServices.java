@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A server and a worker on threads of this process. Their database, token, key and logs are in one directory. */
@@ -71,13 +72,14 @@ public final class LocalServices implements AutoCloseable {
    * Starts a worker for the repository that contains the state directory. Its sandbox is tested while the server starts.
    *
    * @param arguments further options of ag-worker
+   * @param slowSteps receives the progress of a slow start
    * @throws IllegalArgumentException if an option is invalid or the sandbox cannot start
    */
-  public void startWorker(List<String> arguments) throws IOException, InterruptedException {
+  public void startWorker(List<String> arguments, Consumer<String> slowSteps) throws IOException, InterruptedException {
     Stream<String> own = Stream.of("--token-file=" + state.resolve(LocalServer.TOKEN), "--key=" + state.resolve(LocalServer.KEY),
         "--checkout=" + state.getParent(), "--label=" + LABEL, "--run-checks");
     workerLog = Optional.of(new PrintStream(state.resolve(WORKER_LOG).toFile(), UTF_8));
-    worker = Optional.of(new EmbeddedWorker(Stream.concat(own, arguments.stream()).toList(), workerLog.get()));
+    worker = Optional.of(new EmbeddedWorker(Stream.concat(own, arguments.stream()).toList(), workerLog.get(), slowSteps));
     AgwpClient client = client();
     releaseStaleClaims(client);
     worker.get().start(client, uri(), token());
