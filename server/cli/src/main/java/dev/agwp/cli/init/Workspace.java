@@ -25,7 +25,9 @@ final class Workspace {
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
   /** Why a package needs another, from the strongest reason to the weakest. A cycle is broken at a weaker one. */
-  enum Need { RUNTIME, DEVELOPMENT, FILES }
+  enum Need {
+    RUNTIME, DEVELOPMENT, FILES
+  }
 
   private final Project project;
   private final Map<String, String> names = new TreeMap<>();
