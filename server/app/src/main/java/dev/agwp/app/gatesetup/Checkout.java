@@ -1,7 +1,6 @@
 package dev.agwp.app.gatesetup;
 
 import dev.agwp.checks.git.CommitContext;
-import dev.agwp.checks.git.Git;
 import dev.agwp.checks.git.RepositoryName;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +16,7 @@ import picocli.CommandLine.TypeConversionException;
 record Checkout(String location, boolean hadCredentials) {
   /** Returns the queue that {@code agwp init} chooses for this repository, which in a work tree depends on its origin. */
   String defaultQueue() {
-    boolean isWorkTree = RepositoryName.isPath(location) && Files.exists(Path.of(location, ".git"));
-    return RepositoryName.queueOf(isWorkTree ? Git.run("-C", location, "remote", "get-url", "origin").value().orElse(location) : location);
+    return RepositoryName.defaultQueue(location);
   }
 
   /** Returns a name that is the same for every form of the repository's URL. */

@@ -16,6 +16,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -27,6 +28,8 @@ final class CredentialFiles implements AutoCloseable {
   static final String GATE_TOKEN = "gate.token";
   /** Distinguishes a second run from a second repository of the same name. */
   private static final String REPOSITORY = "repository";
+  /** The queues for which the tokens work, other than the one that names their principals. */
+  private static final String FURTHER_QUEUES = "further-queues";
 
   private final Path directory;
   private final Deque<Path> created = new ArrayDeque<>();
@@ -40,7 +43,7 @@ final class CredentialFiles implements AutoCloseable {
   }
 
   /** Creates the directory, which must not exist, and stores the files durably. */
-  void write(Credentials credentials, String repository) throws IOException {
+  void write(Credentials credentials, String repository, List<String> furtherQueues) throws IOException {
     created.push(Files.createDirectory(directory, permissions("rwx------")));
     // First, so that git never sees a secret. It overrides the rules of parent directories, and covers a repository that is created later.
     write(".gitignore", "*\n");
@@ -49,6 +52,9 @@ final class CredentialFiles implements AutoCloseable {
     write(WORKER_TOKEN, credentials.workerToken + "\n");
     write(GATE_TOKEN, credentials.gateToken + "\n");
     write(REPOSITORY, repository + "\n");
+    if (!furtherQueues.isEmpty()) {
+      write(FURTHER_QUEUES, String.join("\n", furtherQueues) + "\n");
+    }
   }
 
   private void write(String name, String text) throws IOException {
@@ -66,8 +72,8 @@ final class CredentialFiles implements AutoCloseable {
         : new FileAttribute<?>[0];
   }
 
-  /** Reads the files of an earlier run for the same repository. */
-  Credentials read(String repository) throws IOException {
+  /** Reads the files of an earlier run for the same repository and queues. */
+  Credentials read(String repository, List<String> furtherQueues) throws IOException {
     Stream.of(REPOSITORY, PRIVATE_KEY, PUBLIC_KEY, WORKER_TOKEN, GATE_TOKEN).filter(name -> !Files.isRegularFile(directory.resolve(name)))
         .findFirst().ifPresent(name -> {
           throw new InvalidInputException(directory + " exists, but has no readable file " + name + "; specify a new directory with --directory");
@@ -76,6 +82,11 @@ final class CredentialFiles implements AutoCloseable {
     if (!earlier.equals(repository)) {
       throw new InvalidInputException(directory + " belongs to the repository " + earlier + "; give " + repository
           + " its own --queue and directory, and name that queue in its checks file");
+    }
+    List<String> covered = Files.exists(directory.resolve(FURTHER_QUEUES)) ? text(FURTHER_QUEUES).lines().toList() : List.of();
+    if (!covered.equals(furtherQueues)) {
+      throw new InvalidInputException("the tokens in " + directory + " are for other queues. To change the queues, revoke the key and the tokens, "
+          + "and delete the directory");
     }
     return new Credentials(text(PRIVATE_KEY), text(WORKER_TOKEN), text(GATE_TOKEN));
   }

@@ -1,5 +1,7 @@
 package dev.agwp.app.gatesetup;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.agwp.app.direct.DatabaseOption;
 import dev.agwp.sdk.AgwpClient;
 import dev.agwp.server.attestation.SigningKeys;
@@ -45,8 +47,9 @@ public final class GateSetupCommand implements Callable<Integer> {
   private Checkout checkout;
 
   @Option(names = "--queue", paramLabel = "NAME",
-      description = "The queue of the repository's checks (default: the repository's name, as agwp init chooses it).")
-  private @Nullable String queueOption;
+      description = "A queue of the repository's checks; repeatable. The first names the principals and the directory (default: the repository's "
+          + "name, as agwp init chooses it).")
+  private @Nullable List<String> queueOption;
 
   @Option(names = "--directory", paramLabel = "DIRECTORY",
       description = "The directory to create for the key and the tokens (default: agwp-gate-QUEUE in the working directory).")
@@ -72,18 +75,18 @@ public final class GateSetupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    String queue = queueOption == null ? checkout.defaultQueue() : queueOption;
-    if (!QUEUE.matcher(queue).matches()) {
+    List<String> queues = queueOption == null ? List.of(checkout.defaultQueue()) : queueOption.stream().distinct().toList();
+    if (!queues.stream().allMatch(QUEUE.asMatchPredicate())) {
       throw usageError("--queue must be 1 to 100 characters of A-Z a-z 0-9 . _ : - and start with a letter, a digit or _");
     }
-    Path directory = (directoryOption == null ? Path.of("agwp-gate-" + queue) : directoryOption).toAbsolutePath().normalize();
+    Path directory = (directoryOption == null ? Path.of("agwp-gate-" + queues.get(0)) : directoryOption).toAbsolutePath().normalize();
     if (directory.toString().chars().anyMatch(Character::isISOControl)) {
       throw usageError("--directory must have no control characters");
     }
     String connection = connectionOptions();
     String summary;
     try (Database database = db.openOrCreate(); CredentialFiles files = new CredentialFiles(directory)) {
-      summary = setUp(database, files, queue);
+      summary = setUp(database, files, queues);
     } catch (CannotOpenDatabase | ApiException | PersistenceException | InvalidInputException | IllegalArgumentException failed) {
       return failed(CannotOpenDatabase.why(failed));
     } catch (IOException failed) {
@@ -95,24 +98,27 @@ public final class GateSetupCommand implements Callable<Integer> {
     if (directory.startsWith("/opt") || directory.startsWith("/usr")) {
       warn("sandboxed checks can see /opt and /usr. If a worker runs on this machine, move " + directory + " elsewhere");
     }
-    command.commandLine().getOut().println(summary + "\n" + instructions(queue, directory, connection));
+    command.commandLine().getOut().println(summary + "\n" + instructions(queues, directory, connection));
     return 0;
   }
 
-  private String setUp(Database database, CredentialFiles files, String queue) throws IOException, InterruptedException {
+  private String setUp(Database database, CredentialFiles files, List<String> queues) throws IOException, InterruptedException {
+    boolean one = queues.size() == 1;
+    String subject = (one ? "Queue " : "Queues ") + String.join(", ", queues);
+    List<String> further = queues.stream().skip(1).sorted().toList();
     if (files.exist()) {
-      database.inTransaction(new Registration(queue, files.read(checkout.identity()))::confirm).forEach(this::warn);
-      return "Queue " + queue + " is already set up.";
+      database.inTransaction(new Registration(queues, files.read(checkout.identity(), further))::confirm).forEach(this::warn);
+      return subject + (one ? " is" : " are") + " already set up.";
     }
-    Registration registration = new Registration(queue, Credentials.generate());
+    Registration registration = new Registration(queues, Credentials.generate());
     // Files can be removed if the transaction fails, but not the other way round.
-    files.write(registration.credentials(), checkout.identity());
+    files.write(registration.credentials(), checkout.identity(), further);
     List<String> warnings = database.inTransaction(tx -> registration.create(tx, requireCredentials));
     files.keep();
     warnings.forEach(this::warn);
     // Running servers accept the tokens immediately, but cache the keys.
     Thread.sleep(SigningKeys.MAX_AGE.toMillis());
-    return "Queue " + queue + " now requires signed results.";
+    return subject + (one ? " now requires" : " now require") + " signed results.";
   }
 
   /** Returns the options with which the worker and the gate reach the server. */
@@ -133,16 +139,16 @@ public final class GateSetupCommand implements Callable<Integer> {
     return "--server " + ShellWords.quote(url) + (allowInsecureToken ? " --allow-insecure-token" : "");
   }
 
-  private String instructions(String queue, Path directory, String connection) {
+  private String instructions(List<String> queues, Path directory, String connection) {
     String proof = word(directory, "proof");
     return String.join("\n",
         "The key and the tokens are in " + directory + ", which git ignores.",
-        "The checks file must have: defaults: {queue: \"" + queue + "\"}",
+        queues.size() == 1 ? "The checks file must have: defaults: {queue: \"" + queues.get(0) + "\"}" : "Every check must name one of these queues.",
         "",
-        "Start a worker:",
-        "  ag-worker " + connection + " --token-file " + word(directory, CredentialFiles.WORKER_TOKEN) + " --key "
+        queues.size() == 1 ? "Start a worker:" : "Start a worker for each queue:",
+        queues.stream().map(queue -> "  ag-worker " + connection + " --token-file " + word(directory, CredentialFiles.WORKER_TOKEN) + " --key "
             + word(directory, CredentialFiles.PRIVATE_KEY) + " --queue " + queue + " --checkout " + ShellWords.quote(checkout.location())
-            + " --run-checks",
+            + " --run-checks").collect(joining("\n")),
         "In the repository, gate a commit that the worker can fetch:",
         "  agwp gate " + connection + " --token-file " + word(directory, CredentialFiles.GATE_TOKEN) + " --timeout 30m --attestations " + proof,
         "Verify the result:",

@@ -17,20 +17,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The database's part of a gate's set-up. Each queue has its own principals, and the server accepts a key only from its principal, so one
- * repository's worker cannot sign for another. Everything happens in one transaction, because a first token cannot be undone.
+ * The database's part of a gate's set-up. The principals are named after the first queue, and the server accepts a key only from its principal, so
+ * one repository's worker cannot sign for another. Everything happens in one transaction, because a first token cannot be undone.
  */
-record Registration(String queue, Credentials credentials) {
+record Registration(List<String> queues, Credentials credentials) {
   private static final List<Scope> WORKER_SCOPES = List.of(Scope.WORK);
   /** A gate needs {@code operate} to cancel and rerun its checks. */
   private static final List<Scope> GATE_SCOPES = List.of(Scope.ENQUEUE, Scope.READ, Scope.OPERATE);
 
+  private String queue() {
+    return queues.get(0);
+  }
+
   String workerPrincipal() {
-    return "worker/" + queue;
+    return "worker/" + queue();
   }
 
   String gatePrincipal() {
-    return "gate/" + queue;
+    return "gate/" + queue();
   }
 
   /** Stores new credentials and the queue. Returns warnings about the effects on other callers. */
@@ -38,7 +42,7 @@ record Registration(String queue, Credentials credentials) {
     // First, because concurrent set-ups wait for each other here.
     RegisteredKeys.add(tx, workerPrincipal(), credentials.publicKey);
     workerKeys(tx).stream().filter(id -> !id.equals(credentials.publicKey.id())).findFirst().ifPresent(id -> {
-      throw new InvalidInputException("queue " + queue + " is already set up. To print its commands again, specify its --directory. For another "
+      throw new InvalidInputException("queue " + queue() + " is already set up. To print its commands again, specify its --directory. For another "
           + "repository, specify another --queue. To start over, run agwp-server key revoke " + id + ", and revoke the tokens of "
           + workerPrincipal() + " and " + gatePrincipal());
     });
@@ -51,9 +55,9 @@ record Registration(String queue, Credentials credentials) {
       warnings.add("these are the database's first tokens, so its servers now require credentials. For access to all queues, run agwp-server "
           + "token create --principal YOU --scope read,enqueue,operate");
     }
-    NamePatterns onlyQueue = new NamePatterns(List.of(queue));
-    Tokens.add(tx, credentials.workerToken, workerPrincipal(), WORKER_SCOPES, onlyQueue, null);
-    Tokens.add(tx, credentials.gateToken, gatePrincipal(), GATE_SCOPES, onlyQueue, null);
+    NamePatterns onlyQueues = new NamePatterns(queues);
+    Tokens.add(tx, credentials.workerToken, workerPrincipal(), WORKER_SCOPES, onlyQueues, null);
+    Tokens.add(tx, credentials.gateToken, gatePrincipal(), GATE_SCOPES, onlyQueues, null);
     warnings.addAll(requireSigned(tx));
     return warnings;
   }
@@ -62,7 +66,7 @@ record Registration(String queue, Credentials credentials) {
   List<String> confirm(Transaction tx) {
     if (!workerKeys(tx).contains(credentials.publicKey.id()) || !Tokens.isValid(tx, credentials.workerToken, workerPrincipal())
         || !Tokens.isValid(tx, credentials.gateToken, gatePrincipal())) {
-      throw new InvalidInputException("the directory exists, but its key or tokens are revoked, or are not those of queue " + queue
+      throw new InvalidInputException("the directory exists, but its key or tokens are revoked, or are not those of queue " + queue()
           + " in this database. Check --db and --queue, or specify a new directory with --directory");
     }
     return requireSigned(tx);
@@ -74,6 +78,10 @@ record Registration(String queue, Credentials credentials) {
   }
 
   private List<String> requireSigned(Transaction tx) {
+    return queues.stream().flatMap(queue -> requireSigned(tx, queue).stream()).toList();
+  }
+
+  private static List<String> requireSigned(Transaction tx, String queue) {
     QueueRow before = QueueMapper.of(tx).find(queue);
     if (before != null && before.attestation().equals(UpdateQueue.SIGNED)) {
       return List.of();

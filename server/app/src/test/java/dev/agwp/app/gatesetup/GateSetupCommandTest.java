@@ -57,6 +57,24 @@ final class GateSetupCommandTest {
     assertThat(AuditRows.kinds(database)).startsWith("key_added", "token_created", "token_created", "queue_updated");
   }
 
+  @EveryDatabase
+  void the_tokens_work_for_every_specified_queue(TestDatabase database) throws IOException {
+    Api api = database.serve();
+    String[] queues = {"--queue=shop-linux", "--queue=shop-macos"};
+    assertThat(succeeds(setUp(database, "shop", SHOP, queues)).out()).contains("--queue shop-linux --checkout", "--queue shop-macos --checkout");
+    Api gate = api.as(file("shop/gate.token"));
+    Api worker = api.as(file("shop/worker.token"));
+
+    for (String queue : List.of("shop-linux", "shop-macos")) {
+      assertThat(gate.get("/v1/queues/" + queue).ok().path("attestation").asText()).isEqualTo("signed");
+      String job = gate.post("/v1/jobs", "{\"queue\": \"" + queue + "\"}").ok().path("job_id").asText();
+      assertThat(worker.post("/v1/jobs/claim", "{\"queues\": [\"" + queue + "\"], \"worker\": \"w\"}").ok().toString()).contains(job);
+    }
+    gate.post("/v1/jobs", "{\"queue\": \"shop\"}").refused(403, "permission_denied");
+    succeeds(setUp(database, "shop", SHOP, queues));
+    fails(setUp(database, "shop", SHOP, "--queue=shop-linux", "--queue=shop-gpu"), "are for other queues");
+  }
+
   @Test
   void secrets_are_private_and_neither_printed_nor_added_by_git() throws IOException {
     git("init", "-q");
@@ -138,6 +156,9 @@ final class GateSetupCommandTest {
     git("remote", "add", "origin", SHOP);
 
     assertThat(new Checkout.Converter().convert(parent.toString()).defaultQueue()).isEqualTo("shop");
+
+    git("remote", "set-url", "origin", "../relative");
+    assertThat(new Checkout.Converter().convert(parent.toString()).defaultQueue()).isEqualTo(parent.getFileName().toString());
   }
 
   @ParameterizedTest

@@ -118,9 +118,7 @@ final class Project {
 
   /** Returns the repository's own queue, which is named after origin or else the main work tree. */
   String queue() {
-    return RepositoryName.queueOf(git("remote", "get-url", "origin").filter(url -> !url.startsWith("."))
-        .or(() -> git("worktree", "list", "--porcelain").flatMap(trees -> trees.lines().findFirst()).map(main -> main.replaceFirst("^worktree ", "")))
-        .orElse(root.toAbsolutePath().toString()));
+    return RepositoryName.defaultQueue(root.toAbsolutePath().toString());
   }
 
   /** Returns the paths that match a regular expression, sorted. */

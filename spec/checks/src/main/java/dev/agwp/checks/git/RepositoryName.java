@@ -1,5 +1,6 @@
 package dev.agwp.checks.git;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Names a queue after a repository, so that {@code agwp init} and {@code agwp-server gate-setup} agree without coordination. */
@@ -9,6 +10,17 @@ public final class RepositoryName {
   private static final String FALLBACK = "checks";
 
   private RepositoryName() {}
+
+  /** Returns a repository's queue. A work tree's queue is named after its origin, or else the main work tree. */
+  public static String defaultQueue(String urlOrPath) {
+    if (!isPath(urlOrPath) || !Files.exists(Path.of(urlOrPath, ".git"))) {
+      return queueOf(urlOrPath);
+    }
+    return queueOf(Git.run("-C", urlOrPath, "remote", "get-url", "origin").value().filter(url -> !url.startsWith("."))
+        .or(() -> Git.run("-C", urlOrPath, "worktree", "list", "--porcelain").value().flatMap(trees -> trees.lines().findFirst())
+            .map(main -> main.replaceFirst("^worktree ", "")))
+        .orElse(urlOrPath));
+  }
 
   /**
    * Returns a valid queue name: the last path segment without {@code .git}, with a hyphen for characters other than {@code A-Z a-z 0-9 . _ -}.
