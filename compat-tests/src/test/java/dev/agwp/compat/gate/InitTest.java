@@ -74,7 +74,7 @@ final class InitTest {
     site.shell(WORKSPACES);
     assertThat(site.shell("agwp init")).contains("!js/web/*/*", "!go/web/*.go", "!rust/web/*/*");
 
-    assertThat(site.expect(0, NEXT_STEP)).contains("6 checks passed");
+    assertThat(site.expect(0, NEXT_STEP)).contains("9 checks passed");
 
     site.shell("echo broken | tee -a js/core/src/index.js go/core/core.go rust/core/src/lib.rs");
     assertThat(site.expect(1, NEXT_STEP)).containsPattern("javascript-web +failed").containsPattern("go-web +failed")

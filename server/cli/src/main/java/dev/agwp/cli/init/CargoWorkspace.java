@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import dev.agwp.cli.init.Workspace.Need;
+import dev.agwp.spec.text.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,13 +18,18 @@ final class CargoWorkspace {
   private static final String MANIFEST = "Cargo.toml";
   /** As inputs, the target files would make every check depend on every crate. The script also works after a crate has gained a target. */
   private static final String PLACEHOLDERS = """
-      # Cargo rejects a workspace with missing target files, so give the excluded crates a placeholder.
+      # Cargo rejects a workspace with missing targets or build scripts, so give the excluded crates a placeholder.
       for crate in %s; do
         [ -f "$crate/Cargo.toml" ] || continue
         mkdir -p "$crate/src"
-        [ -f "$crate/src/lib.rs" ] || echo 'compile_error!("The inputs of this check exclude this crate.");' > "$crate/src/lib.rs"
-        sed -i.bak -E 's/^ *\\[\\[(bin|test|bench|example)]]/[[package.metadata.unused-\\1]]/; /^ *default-run/d' "$crate/Cargo.toml"
+        for file in "$crate/src/lib.rs" "$crate/build.rs"; do
+          [ -f "$file" ] || echo 'compile_error!("The inputs of this check exclude this crate.");' > "$file"
+        done
+        sed -i.bak -E 's/^ *\\[\\[ *(bin|test|bench|example) *]]/[[package.metadata.unused-\\1]]/; /^ *default-run/d' "$crate/Cargo.toml"
       done
+      """;
+  private static final String MEMBERS = """
+      packages=$(cargo metadata --no-deps --format-version 1 | tr , '\\n' | sed -n 's|^"manifest_path":"\\(.*\\)/Cargo.toml".*|\\1|p')
       """;
 
   private final Project project;
@@ -57,14 +63,17 @@ final class CargoWorkspace {
         .flatMap(patch -> location(ROOT, patch)).filter(path -> !workspace.contents().isShared(path))
         .forEach(path -> workspace.share(workspace.contents().owner(path), Need.FILES));
     new SourceReferences(project, workspace).addPaths();
-    return workspace.packages().stream().filter(this::isCrate).map(crate -> workspace.check(crate, script(workspace, crate, options))).toList();
+    List<String> known = workspace.packages().stream().filter(this::isCrate).toList();
+    SuggestedCheck others = NewPackages.check(MEMBERS, known.stream(), "",
+        List.of("for package in \"${new[@]}\"; do cargo test" + options + " --manifest-path \"$package/Cargo.toml\"; done"));
+    return Stream.concat(known.stream().map(crate -> workspace.check(crate, script(workspace, crate, options))), Stream.of(others)).toList();
   }
 
   private List<String> script(Workspace workspace, String crate, String options) {
     String absent = workspace.unrelated(crate).stream().filter(this::isCrate).map(ShellCommands::path).collect(joining(" "));
     List<String> script = new ArrayList<>(absent.isEmpty() ? List.of() : PLACEHOLDERS.formatted(absent).lines().toList());
     // A name is ambiguous if a registry has the same crate, but the root's manifest would select the default members.
-    script.add("cargo test" + options + (crate.equals(ROOT) ? " --package " + ShellCommands.quoted(workspace.name(ROOT))
+    script.add("cargo test" + options + (crate.equals(ROOT) ? " --package " + ShellWords.quote(workspace.name(ROOT))
         : " --manifest-path " + ShellCommands.path(crate + "/" + MANIFEST)));
     return script;
   }

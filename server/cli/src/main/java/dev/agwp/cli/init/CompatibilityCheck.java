@@ -1,8 +1,8 @@
 package dev.agwp.cli.init;
 
-import static dev.agwp.cli.init.ShellCommands.quoted;
 import static java.util.stream.Collectors.joining;
 
+import dev.agwp.spec.text.ShellWords;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,7 +32,7 @@ final class CompatibilityCheck {
     // The option would override the project's own setting.
     String breaks = project.mentions(SETTINGS, "(?m)^breaks *:") ? "" : " --breaks old-clients,wire-only";
     String paths = documents.stream().map(ShellCommands::path).collect(joining(" \\\n  "));
-    String script = SCRIPT.formatted(quoted(project.defaultBranch()), breaks, paths);
+    String script = SCRIPT.formatted(ShellWords.quote(project.defaultBranch()), breaks, paths);
     return Optional.of(SuggestedCheck.of("api-compatibility", script.lines().toList()).withHistory(true));
   }
 }

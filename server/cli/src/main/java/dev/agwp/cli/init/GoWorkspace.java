@@ -23,6 +23,10 @@ final class GoWorkspace {
   /** The go command skips these directories. */
   private static final String NOT_SKIPPED = "(?!(.*/)?(vendor/|testdata/|[._]))";
   private static final Pattern TOKEN = Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*+\"|`[^`]*`|//.*|[()]|=>|(?:(?!//|=>)[^\\s()])++");
+  private static final String USED = "packages=$(go list -m -f '{{.Dir}}')";
+  private static final String FOUND = """
+      packages=$(find . \\( -name vendor -o -name testdata -o -name '[._]?*' \\) -prune -o -name go.mod -print | sed 's|/go.mod$||; s|^\\./||')
+      """;
 
   private final Project project;
   private final Set<String> modules = new TreeSet<>();
@@ -59,8 +63,19 @@ final class GoWorkspace {
     // With go.work, a module can import another without requiring it.
     references.addImports(names.values().stream().map(name -> name.replaceAll("[^\\w/-]", ".")).collect(joining("|", "\"(", ")(/[^\"]*)?\"")),
         literal -> literal.replace("\"", ""), "*.go");
-    return modules.stream().filter(module -> hasCode(workspace, module)).map(module -> workspace.check(module,
-        Stream.concat(ShellCommands.enter(module), Stream.of("go vet ./...", "go test ./...")).toList())).toList();
+    List<String> checked = modules.stream().filter(module -> hasCode(workspace, module)).toList();
+    Stream<SuggestedCheck> checks = checked.stream()
+        .map(module -> workspace.check(module, Stream.concat(ShellCommands.enter(module), Stream.of("go vet ./...", "go test ./...")).toList()));
+    return checked.isEmpty() ? List.of() : Stream.concat(checks, Stream.of(newPackages(checked))).toList();
+  }
+
+  /** Without {@code go.work}, nothing lists the modules, so every new one counts. */
+  private SuggestedCheck newPackages(List<String> checked) {
+    Stream<String> unconnected = project.has(WORK) ? Stream.empty()
+        : project.find(NOT_SKIPPED + "(.*/)?go\\.mod").stream().map(Project::parent).filter(module -> !modules.contains(module));
+    return NewPackages.check(project.has(WORK) ? USED : FOUND, Stream.concat(checked.stream(), unconnected),
+        "[ \"$(cd -- \"$package\" && go list -e ./... || echo broken)\" ]",
+        List.of("for package in \"${new[@]}\"; do (cd -- \"$package\" && go vet ./... && go test ./...) || exit; done"));
   }
 
   /** The go command fails in a module without packages, such as one that only pins tools. */

@@ -60,6 +60,11 @@ record NodePackage(Project project, PackageManager manager, String directory, Js
     return commands.stream().allMatch(FAN_OUT.asPredicate()) && commands.stream().flatMap(NodePackage::words).anyMatch(step.scripts::contains);
   }
 
+  /** Returns whether any step has a script that can fail, even if it never ends. */
+  boolean hasSteps() {
+    return Stream.of(Step.values()).flatMap(this::usable).findAny().isPresent();
+  }
+
   private Stream<String> usable(Step step) {
     return step.scripts.stream().filter(name -> ShellCommands.checksSomething(script(name)));
   }

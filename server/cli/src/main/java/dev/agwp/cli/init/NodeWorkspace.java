@@ -27,6 +27,23 @@ final class NodeWorkspace {
   private static final Pattern BUILD_OUTPUT = Pattern.compile("\"(?:\\./)?(dist|lib|build|out|esm?|cjs)/");
   /** These need no package's sources. */
   private static final Pattern SETUP_TOOL = Pattern.compile("husky|lefthook|simple-git-hooks|only-allow|patch-package|is-ci|playwright install");
+  /** Defines {@code has}, which tests whether {@code $package} has one of the scripts, other than a placeholder or a watcher. */
+  private static final String HAS_SCRIPT = """
+      has() (cd "$package" && node -e 'const all = require("./package.json").scripts ?? {}, skip = /^echo[^&|;]*$|no test spec|--watch(All)?( |$)/
+        process.exit(process.argv.slice(1).some(name => all[name] && !skip.test(all[name])) ? 0 : 1)' "$@")
+      """;
+  private static final String RUN_NEW = """
+      run() {
+        ok=true
+        for package in "${new[@]}"; do
+          for script in "$@"; do if has "$script"; then (cd "$package" && %s run "$script") || ok=false; break; fi; done
+        done
+        $ok
+      }
+      tries=${#new[@]} # One new package may need the build of another.
+      until run build; do ((--tries)) || exit 1; done
+      run lint; run typecheck; run test:ci test
+      """;
 
   private final Project project;
   private final NodePackage root;
@@ -55,7 +72,21 @@ final class NodeWorkspace {
     }
     workspace.members().stream().filter(member -> Stream.of(Step.values()).anyMatch(step -> get(member).command(step).isPresent()))
         .forEach(member -> checks.add(workspace.check(member, memberScript(workspace, member))));
+    if (!checks.isEmpty()) {
+      checks.add(newPackages(workspace));
+    }
     return checks.stream().map(check -> check.withNetwork(true)).toList();
+  }
+
+  /** npm also lists the members of a Yarn workspace, for which each version of Yarn has another command. */
+  private SuggestedCheck newPackages(Workspace workspace) {
+    String program = root.manager().program();
+    String members = program.equals("pnpm") ? "pnpm list --recursive --depth -1 --parseable" : "npm exec --workspaces --call 'pwd -P'";
+    List<String> known = workspace.packages().stream().filter(each -> each.equals(ROOT) || get(each).hasSteps()).toList();
+    List<String> needed =
+        known.stream().filter(each -> !each.equals(ROOT) || packages.values().stream().anyMatch(this::isBuiltByRoot)).toList();
+    return NewPackages.check(HAS_SCRIPT + "packages=$(" + members + ")", known.stream(), "has lint build typecheck test:ci test",
+        script(workspace.buildOrder(needed), Stream.of(RUN_NEW.formatted(program))));
   }
 
   private List<String> globs() {

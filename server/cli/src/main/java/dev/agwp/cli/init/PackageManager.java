@@ -1,6 +1,7 @@
 package dev.agwp.cli.init;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agwp.spec.text.ShellWords;
 
 /** npm, pnpm or Yarn, with the command that installs a project's dependencies. */
 record PackageManager(String program, String install) {
@@ -35,10 +36,10 @@ record PackageManager(String program, String install) {
    */
   String run(String directory, String name, String script, String arguments) {
     boolean root = directory.equals(Workspace.ROOT);
-    String run = " run " + ShellCommands.quoted(script);
+    String run = " run " + ShellWords.quote(script);
     if (program.equals("npm")) {
       // For npm, a directory also selects the packages inside it.
-      return program + run + (root ? "" : " --workspace=" + ShellCommands.quoted(name.isEmpty() ? directory : name))
+      return program + run + (root ? "" : " --workspace=" + ShellWords.quote(name.isEmpty() ? directory : name))
           + (arguments.isEmpty() ? "" : " -- " + arguments);
     }
     return program + (root ? "" : (program.equals("pnpm") ? " --dir " : " --cwd ") + ShellCommands.path(directory)) + run

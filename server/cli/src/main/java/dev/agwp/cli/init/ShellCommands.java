@@ -2,6 +2,7 @@ package dev.agwp.cli.init;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.agwp.spec.text.ShellWords;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,13 +30,9 @@ final class ShellCommands {
     return SIMPLE_COMMAND.matcher(script).results().map(command -> command.group().strip()).filter(command -> !command.isEmpty()).toList();
   }
 
-  static String quoted(String word) {
-    return word.matches("[\\w./@:-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
-  }
-
   /** Quotes a path from the root so that no program reads it as an option or as a file of arguments. */
   static String path(String path) {
-    return quoted(path.isEmpty() ? "." : path.matches("(?s)[-@].*") ? "./" + path : path);
+    return ShellWords.quote(path.isEmpty() ? "." : path.matches("(?s)[-@].*") ? "./" + path : path);
   }
 
   /** Returns the command that changes from the root to a directory, if one is needed. */
@@ -45,6 +42,6 @@ final class ShellCommands {
 
   /** Repeats an option for each value, with a space before it. */
   static String options(String option, List<String> values) {
-    return values.stream().map(value -> " " + option + " " + quoted(value)).collect(joining());
+    return values.stream().map(value -> " " + option + " " + ShellWords.quote(value)).collect(joining());
   }
 }

@@ -20,6 +20,16 @@ final class UvWorkspace {
   private static final String TESTS = "(.*/)?(test_[^/]*|[^/]*_test)\\.py";
   private static final List<String> GROUPS = List.of("/dependency-groups", "/tool/uv/dev-dependencies");
   private static final List<String> REQUIREMENTS = List.of("/project/dependencies", "/project/optional-dependencies", "/build-system/requires");
+  private static final String LOCKED = """
+      packages=$(sed -nE 's/^source = \\{ (editable|virtual) = "(.*)" }$/\\2/p' uv.lock)
+      """;
+  private static final String HAS_TESTS = "[ \"$(find \"./$package\" -name 'test_*.py' -o -name '*_test.py')\" ]";
+  private static final String TEST_NEW = """
+      for package in "${new[@]}"; do
+        uv sync --directory "./$package" --inexact%s
+        uv run --directory "./$package" --no-sync --with pytest %s || [ $? = 5 ] # 5: no tests
+      done
+      """;
 
   private final Project project;
   private final JsonNode root;
@@ -66,8 +76,23 @@ final class UvWorkspace {
     }
     boolean history =
         project.mentions(manifests.keySet().stream().map(each -> Project.join(each, PYPROJECT)).toList(), PythonProject.VERSION_FROM_GIT);
-    return workspace.packages().stream().filter(directory -> tests(directory).findAny().isPresent())
-        .map(directory -> workspace.check(directory, script(workspace, directory)).withNetwork(true).withHistory(history)).toList();
+    List<String> checked = workspace.packages().stream().filter(directory -> tests(directory).findAny().isPresent()).toList();
+    Stream<SuggestedCheck> checks = checked.stream().map(directory -> workspace.check(directory, script(workspace, directory)));
+    return checked.isEmpty() ? List.of()
+        : Stream.concat(checks, Stream.of(newPackages(checked))).map(check -> check.withNetwork(true).withHistory(history)).toList();
+  }
+
+  /** The lock file lists the members, and also editable dependencies that are not members. */
+  private SuggestedCheck newPackages(List<String> checked) {
+    boolean locked = project.has("uv.lock");
+    String lock = project.text("uv.lock");
+    Stream<String> outside = projects.stream().filter(other -> !manifests.containsKey(other) && (!locked || lock.contains('"' + other + '"')));
+    List<PythonTestDependencies> needs = List.of(new PythonTestDependencies(project, root, false));
+    return NewPackages.check((locked ? "" : "uv lock\n") + LOCKED,
+        Stream.of(Stream.of(ROOT), checked.stream(), outside).flatMap(each -> each).distinct(), HAS_TESTS,
+        List.of(PythonProject.UV_ENVIRONMENT,
+            "uv sync --all-packages" + options("--group", needs, Kind.GROUP) + options("--extra", needs, Kind.EXTRA),
+            TEST_NEW.formatted(root.at("/tool/uv").has("conflicts") ? "" : " --all-groups --all-extras", PythonProject.PYTEST)));
   }
 
   private List<String> script(Workspace workspace, String directory) {

@@ -43,7 +43,7 @@ final class WorkspaceChecksTest extends TemplateFixture {
     init();
 
     assertThat(written).containsOnlyKeys("core", "mocks", "web");
-    assertThat(script("web").lines()).containsExactly("npm ci", "npm run build --workspace=@shop/core", "npm run build --workspace=mocks",
+    assertThat(script("web").lines()).containsExactly("npm ci", "npm run build --workspace='@shop/core'", "npm run build --workspace=mocks",
         "npm run lint --workspace=web", "npm run test --workspace=web -- --watch=false --watchAll=false");
     assertThat(seeing("packages/core/index.ts")).containsExactlyInAnyOrder("core", "mocks", "web");
     assertThat(seeing("apps/web/src/a.ts")).containsExactly("web");
@@ -80,7 +80,7 @@ final class WorkspaceChecksTest extends TemplateFixture {
     node("", "'workspaces': ['a'], 'scripts': {'build': 'turbo build', 'test': '" + script + "'}");
     node("a", "'name': 'a', 'main': 'dist/a.js', " + BUILD_AND_TEST);
 
-    assertThat(checks().keySet()).isEqualTo(checked ? Set.of("test", "a") : Set.of("a"));
+    assertThat(checks().keySet()).isEqualTo(checked ? Set.of("test", "a", "new-packages") : Set.of("a", "new-packages"));
     if (checked) {
       assertThat(script("test").lines()).containsExactly("npm install", "npm run build --workspace=a", "npm run test");
     }
@@ -250,6 +250,7 @@ final class WorkspaceChecksTest extends TemplateFixture {
   private void init() {
     git("add", ".");
     written = checks();
+    assertThat(written.remove("new-packages")).isNotNull();
     tree = GitTree.parse(git("ls-tree", "-r", "-z", git("write-tree").strip()).getBytes(UTF_8));
   }
 
