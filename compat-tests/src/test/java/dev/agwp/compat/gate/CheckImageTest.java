@@ -88,7 +88,10 @@ final class CheckImageTest {
   void a_local_gate_uses_the_image_or_reports_why_not() throws IOException {
     site.commit("checks: {unit: {image: %s, run: %s}}".formatted(image, IN_IMAGE));
 
-    site.expect(0, "agwp gate --local");
+    site.expect(0, "agwp gate --local --attestations ../out");
+    String verify = "agwp verify ../out --key .git/agwp/worker.pub";
+    assertThat(site.expect(1, verify)).contains("ran without a sandbox");
+    site.expect(0, verify + " --allow-unsandboxed");
     assertThat(site.expect(2, "agwp gate --local --sandbox bubblewrap")).contains("--allow-image " + TestImage.NAME);
     site.shell("mkdir ../programs && ln -s /usr/bin/* ../programs && rm -f ../programs/podman ../programs/docker");
     assertThat(site.expect(2, "PATH=$PWD/../agwp/bin:$PWD/../programs agwp gate --local")).contains("neither podman nor docker is on the PATH");

@@ -88,18 +88,22 @@ final class SandboxMountsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"user_home_t", "container_file_t"})
-  void a_container_is_unconfined_only_if_selinux_would_deny_it_a_mount(String type) throws IOException {
+  void a_container_is_unconfined_only_if_that_is_allowed_and_selinux_would_deny_it_a_mount(String type) throws IOException {
     TestImage.build(site);
     site.wrap("stat", "[ \"$2\" != %C ] || exec echo system_u:object_r:" + type + ":s0");
     site.wrap("podman", "echo \"$@\" >> " + site.directory + "/calls");
 
-    site.worker("--run-checks --share-network --mount ../tools:/tools " + CONTAINER);
+    boolean denied = type.equals("user_home_t");
+    if (denied) {
+      assertThat(site.expect(2, "ag-worker --queue checks --checkout . --run-checks --mount ../tools:/tools " + CONTAINER))
+          .contains("chcon -R -t container_file_t");
+    }
+    site.worker("--run-checks --share-network --allow-unconfined --mount ../tools:/tools " + CONTAINER);
 
     String calls = site.shell("cat ../calls");
-    boolean denied = type.equals("user_home_t");
     assertThat(calls).contains("/tools:/tools:ro ", ":/sandbox/checkout:Z ");
     assertThat(calls.contains("label=disable")).isEqualTo(denied);
-    assertThat(site.output("worker0").contains("chcon -R -t container_file_t")).isEqualTo(denied);
+    assertThat(site.output("worker0").contains("without SELinux confinement")).isEqualTo(denied);
   }
 
   @Test

@@ -26,7 +26,6 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -275,7 +274,7 @@ final class AgWorker implements Callable<Integer> {
 
   private JobHandler handler(AgwpClient client, ProgressLines progress) throws InterruptedException {
     if (checks.isEnabled()) {
-      CheckRunner runner = checkRunner(progress, progress::preparing);
+      CheckRunner runner = checkRunner(progress);
       toolchainReporter = Optional.of(toolchainReporter(runner, client, progress));
       return checkHandler(runner, client, server::tokens, new AnonymousAccessWarning(server, progress::warning), progress);
     }
@@ -290,7 +289,7 @@ final class AgWorker implements Callable<Integer> {
     return new CheckoutHandler(checkout, commandHandler(secrets, progress), progress);
   }
 
-  CheckRunner checkRunner(ProgressLines progress, Consumer<String> slowSteps) throws InterruptedException {
+  CheckRunner checkRunner(ProgressLines progress) throws InterruptedException {
     if (repository == null) {
       throw new IllegalArgumentException("--run-checks requires --checkout REPOSITORY");
     }
@@ -299,7 +298,7 @@ final class AgWorker implements Callable<Integer> {
           "--run-checks accepts no COMMAND, --retry-exit-codes or --failed-exit-codes: each check has its own script and retries");
     }
     List<Path> credentials = Stream.concat(Stream.ofNullable(keyFile), server.tokenFile().stream()).toList();
-    return checks.runner(new GitCheckout(GitRepository.of(repository), killGrace), killGrace, credentials, progress::warning, slowSteps);
+    return checks.runner(new GitCheckout(GitRepository.of(repository), killGrace), killGrace, credentials, progress::warning, progress::preparing);
   }
 
   ToolchainReporter toolchainReporter(CheckRunner runner, AgwpClient client, ProgressLines progress) {

@@ -29,7 +29,7 @@ public final class EmbeddedWorker implements AutoCloseable {
    * Tests the sandbox, which needs no server yet.
    *
    * @param arguments the options of ag-worker
-   * @param slowSteps receives the progress of a slow start, such as the pull of an image
+   * @param slowSteps receives the progress of a slow start or preparation of a check, such as the pull of an image, from any thread
    * @throws IllegalArgumentException if an option is invalid or the sandbox cannot start
    */
   public EmbeddedWorker(List<String> arguments, PrintStream log, Consumer<String> slowSteps) throws InterruptedException {
@@ -42,7 +42,8 @@ public final class EmbeddedWorker implements AutoCloseable {
     lines = new LineBuffer(new PrintWriter(log, true, StandardCharsets.UTF_8), Integer.MAX_VALUE);
     lines.start();
     progress = new ProgressLines(lines, options.json);
-    runner = options.checkRunner(progress, slowSteps);
+    progress.copyPreparationsTo(slowSteps);
+    runner = options.checkRunner(progress);
   }
 
   /**

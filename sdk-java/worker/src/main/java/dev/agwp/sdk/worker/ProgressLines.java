@@ -1,5 +1,7 @@
 package dev.agwp.sdk.worker;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agwp.sdk.AgwpException;
@@ -11,12 +13,14 @@ import java.net.URI;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** What the worker does, a line at a time, for a person or (with {@code --json}) for a program. */
 final class ProgressLines implements WorkerListener {
   private final LineBuffer out;
   private final boolean json;
+  private volatile Consumer<String> slowSteps = line -> {};
   private volatile Outcome lastReported;
 
   ProgressLines(LineBuffer out, boolean json) {
@@ -42,11 +46,18 @@ final class ProgressLines implements WorkerListener {
     say(event("warning").put("detail", text), "Warning: " + text);
   }
 
+  /** Also sends each report of a slow step to the receiver. */
+  void copyPreparationsTo(Consumer<String> receiver) {
+    slowSteps = receiver;
+  }
+
   void preparing(String text) {
+    slowSteps.accept(text);
     say(event("preparing").put("detail", text), text);
   }
 
   void preparing(Job job, String text) {
+    slowSteps.accept(requireNonNullElse(job.getName(), job.getJobId()) + ": " + text);
     say(event("preparing", job).put("detail", text), job.getJobId() + ": " + text);
   }
 

@@ -79,7 +79,7 @@ final class RunCheckHandler implements JobHandler {
         return failure.isRetryable() ? Outcome.retry(failure.reason(), message, null) : Outcome.giveUp(failure.reason(), message);
       }
     }
-    String summary = summary(result, output.isStored() ? tail.text() : withoutOutput(result));
+    String summary = summary(result, output.isStored() ? tail.text() : withoutOutput(result) + lostServices(result));
     Outcome outcome = (result.passed() ? Outcome.passed(summary) : Outcome.failed(summary)).withResult(jobResult(result));
     return new CommandRun(List.of("bash", "-eo", "pipefail", "-c", spec.script()), startedAt, Instant.now(), result.exitStatus(), result.passed(),
         logDigest.finish(), result.warnings(), result.statementFields()).attest(job, outcome, key);
@@ -97,7 +97,14 @@ final class RunCheckHandler implements JobHandler {
   /** The tests are the summary if they explain the outcome. Otherwise, the end of the output is. */
   private static String summary(CheckResult result, String output) {
     return result.tests().filter(tests -> result.passed() || tests.failed() > 0)
-        .map(tests -> Stream.concat(Stream.of(tests.headline()), tests.failureLines().stream()).collect(Collectors.joining("\n"))).orElse(output);
+        .map(tests -> Stream.concat(Stream.of(tests.headline() + lostServices(result)), tests.failureLines().stream())
+            .collect(Collectors.joining("\n")))
+        .orElse(output);
+  }
+
+  /** Returns a line for a summary without the end of the output, which already names these services. */
+  private static String lostServices(CheckResult result) {
+    return result.lostServices().isEmpty() ? "" : "\nServices that stopped while the script ran: " + String.join(", ", result.lostServices()) + ".";
   }
 
   private static String maskedMessage(SetupException failure, List<String> secrets) throws IOException {
@@ -117,6 +124,9 @@ final class RunCheckHandler implements JobHandler {
     fields.put("timed_out", result.timedOut());
     fields.put("tries", result.tries());
     result.problem().ifPresent(problem -> fields.put("problem", problem));
+    if (!result.lostServices().isEmpty()) {
+      fields.put("lost_services", result.lostServices());
+    }
     result.tests().ifPresent(tests -> fields.put("tests", JSON.valueToTree(tests)));
     return fields;
   }

@@ -396,6 +396,22 @@ final class GateTest {
   }
 
   @Test
+  void details_name_a_lost_service_and_a_later_gate_ignores_the_failure_of_a_partial_run() throws IOException {
+    String checks = "checks: {unit: {queue: ci, run: make, checkout: [no-submodules, no-lfs]}}";
+    Gate partial = gate(checks, "--only", "unit");
+    call(claim("unit"), "complete", "\"outcome\": \"failed\", \"result\": {\"exit_code\": 1, \"lost_services\": [\"db\"]}");
+
+    assertThat(partial.status()).isOne();
+    assertThat(partial.out.toString()).contains("exit status 1; service db stopped");
+
+    Gate full = gate(checks);
+    complete(claim("unit"), "failed");
+
+    assertThat(full.status()).isOne();
+    assertThat(full.out.toString()).doesNotContain("Earlier failures", "service db");
+  }
+
+  @Test
   void partial_run_rejects_an_unknown_name_and_the_options_of_a_full_gate() throws IOException {
     Gate unknown = gate(CHAIN, "--only", "lint", "--only", "unti");
     assertThat(unknown.status()).isEqualTo(2);

@@ -1,6 +1,7 @@
 package dev.agwp.cli.gate;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import dev.agwp.checks.decision.GateEvaluation;
 import dev.agwp.checks.file.Check;
@@ -35,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -154,10 +156,12 @@ public final class GateCommand extends RemoteCommand {
       CommitContext context = CommitContext.of(commit, revision);
       Function<RequiredChecks.Gate, GateRequest> requests = gate -> new GateRequest(gate, commit, context, savesStatements(),
           rerunFailed || local.isEnabled(), reuse.maxAge(), junitFile.isPresent(), supersede);
+      // The worker's lines go through the display that is drawing, which must erase its live lines first.
+      AtomicReference<GateDisplay> current = new AtomicReference<>(display);
       if (backend instanceof LocalBackend localBackend) {
-        localBackend.start(required.gates().get(0).source().file(), plan, this::connect, display::message);
+        localBackend.start(required.gates().get(0).source().file(), plan, this::connect, line -> requireNonNull(current.get()).message(line));
       }
-      status = plan ? printPlan(GatePlan.of(backend, required, requests), commit) : decide(backend, required, requests, display, stop);
+      status = plan ? printPlan(GatePlan.of(backend, required, requests), commit) : decide(backend, required, requests, display, current, stop);
     } catch (InvalidInputException | CallFailed failed) {
       err().println(stop.reason().orElse(failed.getMessage()));
     } finally {
@@ -191,9 +195,9 @@ public final class GateCommand extends RemoteCommand {
   }
 
   private int decide(GateBackend backend, RequiredChecks required, Function<RequiredChecks.Gate, GateRequest> requests, GateDisplay display,
-      StopRequest stop) {
+      AtomicReference<GateDisplay> current, StopRequest stop) {
     Optional<AttestationDirectory> directory = attestationDirectory.map(AttestationDirectory::new);
-    CommitRun run = new CommitRun(required, checks -> display(command(), json, checks));
+    CommitRun run = new CommitRun(required, checks -> current.updateAndGet(previous -> display(command(), json, checks)));
     CommitResult result = run.run(backend, requests, stop);
     result = storesNotes() ? storeNotes(result, stop) : result;
     stop.disarm();

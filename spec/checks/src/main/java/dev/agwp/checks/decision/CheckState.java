@@ -126,10 +126,15 @@ public record CheckState(Check check, JsonNode job, CheckStatus status, List<Str
       case RETRYING, DEAD -> lastError;
       case SKIPPED -> "because " + (blockers.isEmpty() ? "a dependency" : String.join(", ", blockers)) + " did not pass";
       case PASSED -> tests().map(TestSummary::headline).orElse("");
-      case FAILED -> check.isRun() ? failure(job.path("result")) : "";
+      case FAILED -> check.isRun() ? failure(job.path("result")) + lostServices(job.path("result")) : "";
       case NOT_STARTED, CANCELLED -> "";
     };
     return String.format(Locale.ROOT, "%.200s", DisplayText.printable(details).strip());
+  }
+
+  private static String lostServices(JsonNode result) {
+    List<String> names = result.path("lost_services").valueStream().map(JsonNode::asText).toList();
+    return names.isEmpty() ? "" : (names.size() == 1 ? "; service " : "; services ") + String.join(", ", names) + " stopped";
   }
 
   private String failure(JsonNode result) {

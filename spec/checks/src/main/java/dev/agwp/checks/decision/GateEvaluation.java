@@ -46,7 +46,7 @@ public final class GateEvaluation {
   }
 
   /** The only fields of a job's result that matter. The server discards the others to save memory. */
-  public static final Set<String> RESULT_FIELDS = Set.of("exit_code", "problem", "tests", "timed_out", "tries");
+  public static final Set<String> RESULT_FIELDS = Set.of("exit_code", "lost_services", "problem", "tests", "timed_out", "tries");
 
   private final GateDefinition gate;
   private final List<CheckState> checks;

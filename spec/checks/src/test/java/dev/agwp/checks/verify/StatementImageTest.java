@@ -39,15 +39,30 @@ final class StatementImageTest {
     assertThat(differences("", "container", OTHER)).isEmpty();
   }
 
+  @Test
+  void an_exposed_container_matches_but_is_not_sandboxed() {
+    assertThat(differences(IMAGE, "exposed_container", IMAGE)).isEmpty();
+    assertThat(differences(IMAGE, "exposed_container", OTHER)).hasSize(1);
+    assertThat(statement(check(IMAGE), "exposed_container", IMAGE).isSandboxed()).isFalse();
+  }
+
   private static List<String> differences(String wanted, String sandbox, String recorded) {
+    Check check = check(wanted);
+    return statement(check, sandbox, recorded).differences(check, COMMIT, new CommitInputs(COMMIT), Map.of());
+  }
+
+  private static Check check(String wanted) {
     ObjectNode fields = JsonNodeFactory.instance.objectNode().put("queue", "checks");
     fields.set("payload", new RunSpec("true", Map.of(), List.of(), false, List.of(), 0, 60, RunSpec.Files.NONE, wanted, List.of()).toPayload());
-    Check check = new Check("unit", fields, false);
+    return new Check("unit", fields, false);
+  }
+
+  private static CheckStatement statement(Check check, String sandbox, String recorded) {
     String statement = """
         {"_type": "%s", "subject": [{"digest": {"gitCommit": "%s"}}], "predicateType": "%s",
          "predicate": {"job_id": "1", "fencing_token": 1, "check": "unit", "queue": "checks", "result": "PASSED", "payload_digest": "%s",
            "execution": {"commit": "%s", "sandbox": "%s", "image": "%s"}}}
         """.formatted(Statement.TYPE, COMMIT.id(), Statement.JOB_PREDICATE, CanonicalJson.digest(check.payload()), COMMIT.id(), sandbox, recorded);
-    return CheckStatement.of(AttestationDocument.parse(statement.getBytes(UTF_8))).differences(check, COMMIT, new CommitInputs(COMMIT), Map.of());
+    return CheckStatement.of(AttestationDocument.parse(statement.getBytes(UTF_8)));
   }
 }

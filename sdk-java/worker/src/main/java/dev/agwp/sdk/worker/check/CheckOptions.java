@@ -25,7 +25,8 @@ import picocli.CommandLine.Spec;
 @NullMarked
 public final class CheckOptions {
   private static final List<String> DEPENDENT_OPTIONS =
-      List.of("--sandbox", "--image", "--allow-image", "--mount", "--cache", "--env", "--secret", "--share-network", "--inherit-env", "--toolchain");
+      List.of("--sandbox", "--image", "--allow-image", "--mount", "--cache", "--env", "--secret", "--share-network", "--inherit-env", "--toolchain",
+          SeLinux.OPT_OUT);
 
   @Option(names = "--run-checks", description = "Run the run checks of agwp gate, each in a fresh checkout and sandbox, instead of COMMAND. Requires "
       + "--checkout.")
@@ -61,6 +62,10 @@ public final class CheckOptions {
   @Option(names = "--share-network", description = "Let checks with network access use the network of this machine or of the container engine, "
       + "instead of pasta. They can then reach this machine's ports, each other and a cloud's metadata service.")
   private boolean shareNetwork;
+
+  @Option(names = SeLinux.OPT_OUT, description = "Run containers without SELinux confinement if a --mount or --cache lacks their label, and cannot "
+      + "be relabelled (default: refuse to start).")
+  private boolean allowUnconfined;
 
   @Option(names = "--inherit-env", description = "With --sandbox none, give checks the worker's whole environment and its home directory.")
   private boolean inheritEnvironment;
@@ -111,19 +116,14 @@ public final class CheckOptions {
     }
   }
 
-  private boolean isolatesNothing() {
-    return kind.equals("none") && allowedImages.isEmpty();
-  }
-
   private Optional<Toolchain> toolchain(Sandbox sandbox) {
-    if (isolatesNothing()) {
+    if (!sandbox.isolates()) {
       return Optional.empty();
     }
     if (toolchainName.filter(String::isBlank).isPresent()) {
       throw new IllegalArgumentException("--toolchain is empty; specify a name that changes with the tools, or omit the option");
     }
-    // Without a sandbox, only checks with an image have a toolchain, and the machine's programs are no part of it.
-    return Optional.of(new Toolchain(toolchainName, sandbox.isolates() ? sandbox.image() : Optional.of("none"), parseMounts(Map.of()),
+    return Optional.of(new Toolchain(toolchainName, sandbox.image(), parseMounts(Map.of()),
         variables.stream().map(variable -> variable.split("=", 2)[0]).toList()));
   }
 
@@ -174,13 +174,13 @@ public final class CheckOptions {
 
   private void validateSandbox() {
     switch (kind) {
-      case "none" -> reject(List.of("--image", "--share-network"), "has no effect with --sandbox none");
+      case "none" -> reject(List.of("--image", "--share-network", "--toolchain"), "has no effect with --sandbox none");
       case "bubblewrap" -> reject(List.of("--image", "--inherit-env"), "has no effect with --sandbox bubblewrap");
       case "container" -> reject(List.of("--inherit-env"), "has no effect with --sandbox container");
       default -> throw new IllegalArgumentException("--sandbox must be bubblewrap, container or none, got " + kind);
     }
-    if (isolatesNothing()) {
-      reject(List.of("--mount", "--cache", "--toolchain"), "has no effect with --sandbox none");
+    if (kind.equals("none") && allowedImages.isEmpty()) {
+      reject(List.of("--mount", "--cache"), "has no effect with --sandbox none");
     }
     if (kind.equals("container") && image.isEmpty()) {
       throw new IllegalArgumentException("--sandbox container requires --image");
@@ -192,8 +192,12 @@ public final class CheckOptions {
     Map<String, String> environment = environment(image.isPresent());
     AllowedImages allowed = new AllowedImages(allowedImages);
     boolean unsandboxed = kind.equals("none");
-    // Next to checks without a sandbox, a private network would protect nothing.
+    // Next to checks without a sandbox, a private network would protect nothing, and no statement counts as sandboxed.
     SandboxFactory factory = new SandboxFactory(parseMounts(hidden(credentials)), !shareNetwork && !unsandboxed, warnings, progress);
+    Optional<String> engine = ContainerImage.findEngine();
+    if (engine.isPresent() && (image.isPresent() || !allowedImages.isEmpty())) {
+      factory.validateLabels(engine.get(), allowUnconfined);
+    }
     Optional<ContainerImage> ownImage = image.isPresent() ? Optional.of(ContainerImage.obtain(image.get(), progress)) : Optional.empty();
     Sandbox sandbox;
     if (unsandboxed) {
@@ -204,7 +208,7 @@ public final class CheckOptions {
       sandbox = factory.bubblewrap(() -> hidden(credentials).keySet(), progress);
     }
     factory.testNetwork(sandbox, progress);
-    if (!allowedImages.isEmpty() && ContainerImage.findEngine().isEmpty()) {
+    if (!allowedImages.isEmpty() && engine.isEmpty()) {
       warnings.accept("checks with an image cannot run: " + ContainerImage.NO_ENGINE);
     }
     return new CheckSandboxes(new CheckSandboxes.Selection(sandbox, environment),

@@ -11,6 +11,7 @@ import dev.agwp.sdk.worker.process.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -118,9 +119,9 @@ public final class CheckRunner {
       // If the tools change while the script runs, the result must not count for the new ones.
       Map<String, Object> execution = execution(job, sandbox, files, tries);
       // A check's PATH in its own image selects none of the worker's programs.
-      toolchain.filter(tools -> sandbox.isolates())
-          .ifPresent(tools -> execution.put("toolchain", tools.fingerprint(spec.image().isEmpty() ? variables : operatorVariables)));
-      OptionalInt status = new ScriptLauncher(sandbox, killGrace).run(workspace, job, variables);
+      toolchain.ifPresent(tools -> execution.put("toolchain", tools.fingerprint(spec.image().isEmpty() ? variables : operatorVariables)));
+      List<String> lostServices = new ArrayList<>();
+      OptionalInt status = new ScriptLauncher(sandbox, killGrace).run(workspace, job, variables, lostServices::add);
       boolean scriptPassed = status.orElse(1) == 0;
       CheckOutputs outputs = new CheckOutputs(job, workspace, variables, scriptPassed);
       boolean passed = scriptPassed && outputs.problem().isEmpty();
@@ -138,17 +139,17 @@ public final class CheckRunner {
         fields.put("artifacts", artifacts.stream().map(SignedArtifact::toJson).toList());
       }
       return new CheckResult(status.orElse(CheckResult.TIMEOUT_STATUS), status.isEmpty(), tries, outputs.problem().filter(problem -> scriptPassed),
-          outputs.tests(), fields, files.warnings());
+          outputs.tests(), lostServices, fields, files.warnings());
     } catch (IOException failure) {
       throw new SetupException(SetupFailure.SANDBOX_FAILED, "cannot start the sandbox (" + sandbox.name() + "): " + failure.getMessage());
     }
   }
 
-  private static Map<String, Object> execution(CheckJob job, Sandbox sandbox, GitCheckout.Result files, int tries) {
+  private Map<String, Object> execution(CheckJob job, Sandbox sandbox, GitCheckout.Result files, int tries) {
     Map<String, Object> execution = new LinkedHashMap<>();
     execution.put("commit", job.commit());
     execution.put("tree", files.tree());
-    execution.put("sandbox", sandbox.name());
+    execution.put("sandbox", sandboxes.nameInStatement(sandbox));
     sandbox.image().ifPresent(image -> execution.put("image", image));
     execution.put("network", job.spec().network() || !sandbox.isolates());
     if (job.spec().network() && sandbox.sharesNetwork()) {

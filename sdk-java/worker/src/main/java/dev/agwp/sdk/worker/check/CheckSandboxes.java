@@ -1,6 +1,7 @@
 package dev.agwp.sdk.worker.check;
 
 import dev.agwp.checks.run.SetupFailure;
+import dev.agwp.checks.verify.CheckStatement;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -40,6 +41,11 @@ final class CheckSandboxes {
   /** Returns the selection for checks without an image. */
   Selection own() {
     return own;
+  }
+
+  /** Returns the statement's {@code sandbox}. A container proves no isolation if the worker's other checks can read the key. */
+  String nameInStatement(Sandbox selected) {
+    return selected.isolates() && !own.sandbox().isolates() ? CheckStatement.EXPOSED_CONTAINER : selected.name();
   }
 
   /** Selects the sandbox for a check's image, which is empty if the check names none. */

@@ -23,14 +23,17 @@ final class ContainerSandbox implements Sandbox {
   private final SandboxUser user;
   private final List<Mount> mounts;
   private final boolean privateNetwork;
+  private final boolean unconfined;
 
-  ContainerSandbox(String engine, String imageId, String imageDigest, SandboxUser user, List<Mount> mounts, boolean privateNetwork) {
+  ContainerSandbox(String engine, String imageId, String imageDigest, SandboxUser user, List<Mount> mounts, boolean privateNetwork,
+      boolean unconfined) {
     this.engine = engine;
     this.imageId = imageId;
     this.imageDigest = imageDigest;
     this.user = user;
     this.mounts = mounts;
     this.privateNetwork = privateNetwork;
+    this.unconfined = unconfined;
   }
 
   @Override
@@ -74,7 +77,7 @@ final class ContainerSandbox implements Sandbox {
       // A name without a value unsets the variable, because restrict removes it from the client's environment.
       PROXY_VARIABLES.forEach(name -> line.addAll(List.of("--env", name)));
     }
-    if (!SeLinux.unreadableInContainers(mounts).isEmpty()) {
+    if (unconfined) {
       line.add("--security-opt=label=disable");
     }
     for (Mount mount : workspace.isolate(user, mounts)) {

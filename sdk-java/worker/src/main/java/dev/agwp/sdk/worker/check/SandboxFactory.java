@@ -17,6 +17,7 @@ final class SandboxFactory {
   private final List<Mount> mounts = new ArrayList<>();
   private final boolean privateNetwork;
   private final Consumer<String> warnings;
+  private volatile boolean unconfined;
 
   /** Creates a factory after reading the owners of the caches' files. */
   SandboxFactory(List<Mount> requested, boolean privateNetwork, Consumer<String> warnings, Progress progress)
@@ -44,15 +45,23 @@ final class SandboxFactory {
 
   /** Returns a sandbox whose statements name the image by the given reference. */
   Sandbox container(ContainerImage image, String reference, Progress progress) throws IOException, InterruptedException {
-    List<Mount> usable = image.engine().equals("podman") ? mounts : mounts.stream().map(Mount::asCopy).toList();
+    List<Mount> usable = mountsFor(image.engine());
     if (!usable.equals(mounts)) {
       warnings.accept("caches are copied for every check, because Docker has no overlays for them; Podman has");
     }
-    for (Path source : SeLinux.unreadableInContainers(usable)) {
-      warnings.accept("containers run without SELinux confinement, which would deny them " + source
-          + ". To confine them, label it: chcon -R -t container_file_t " + source);
+    return tested(all -> new ContainerSandbox(image.engine(), image.id(), reference, user, all, privateNetwork, unconfined), usable, progress);
+  }
+
+  /** Throws {@link IllegalArgumentException} if SELinux would deny the engine's containers a mount, unless they may run unconfined. */
+  void validateLabels(String engine, boolean allowUnconfined) throws InterruptedException {
+    unconfined = SeLinux.disablesConfinement(SeLinux.unreadableInContainers(mountsFor(engine)), allowUnconfined);
+    if (unconfined) {
+      warnings.accept("containers run without SELinux confinement, because of " + SeLinux.OPT_OUT);
     }
-    return tested(all -> new ContainerSandbox(image.engine(), image.id(), reference, user, all, privateNetwork), usable, progress);
+  }
+
+  private List<Mount> mountsFor(String engine) {
+    return engine.equals("podman") ? mounts : mounts.stream().map(Mount::asCopy).toList();
   }
 
   /** Warns if the sandbox cannot give checks a private network. */

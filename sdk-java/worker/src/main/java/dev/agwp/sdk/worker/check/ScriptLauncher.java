@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Runs the script of a workspace once, in a sandbox. */
@@ -46,9 +47,11 @@ final class ScriptLauncher {
   /**
    * Runs the script of a check after its services, and returns the script's exit status, or nothing after a timeout.
    *
+   * @param lostServices receives the name of each service that stopped while the script ran, if the script failed
    * @throws SetupException also if a service does not start
    */
-  OptionalInt run(Workspace workspace, CheckJob job, Map<String, String> variables) throws IOException, SetupException, InterruptedException {
+  OptionalInt run(Workspace workspace, CheckJob job, Map<String, String> variables, Consumer<String> lostServices)
+      throws IOException, SetupException, InterruptedException {
     boolean network = job.spec().network();
     Duration timeout = Duration.ofSeconds(job.spec().timeoutSeconds());
     if (job.spec().services().isEmpty()) {
@@ -60,6 +63,7 @@ final class ScriptLauncher {
       OptionalInt status = launch(workspace, network, extended, timeout, services.scriptOutput(), Optional.of(services));
       if (status.orElse(1) != 0) {
         services.scriptFailed();
+        services.lost().forEach(lostServices);
       }
       return status;
     }

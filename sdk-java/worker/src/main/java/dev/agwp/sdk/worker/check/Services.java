@@ -36,7 +36,7 @@ final class Services implements AutoCloseable {
   private final ServiceLog log;
   private final List<Started> started = new ArrayList<>();
   private final CompletableFuture<Started> firstFailure = new CompletableFuture<>();
-  private final List<String> losses = new ArrayList<>();
+  private final Map<String, String> losses = new LinkedHashMap<>();
   private boolean scriptFailed;
 
   private record Started(Service service, ServiceLog.Source output, CompletableFuture<Integer> status) {
@@ -136,9 +136,9 @@ final class Services implements AutoCloseable {
     for (Started each : started) {
       String name = "Service " + each.service.name();
       if (each.hasFailed()) {
-        losses.add(name + " exited with status " + each.status.join() + " while the script ran.");
+        losses.put(each.service.name(), name + " exited with status " + each.status.join() + " while the script ran.");
       } else if (unready.contains(each)) {
-        losses.add(name + " was no longer ready when the script ended.");
+        losses.put(each.service.name(), name + " was no longer ready when the script ended.");
       }
     }
     return ended;
@@ -164,6 +164,11 @@ final class Services implements AutoCloseable {
     }
   }
 
+  /** Returns the names of the services that stopped while the script ran. */
+  List<String> lost() {
+    return List.copyOf(losses.keySet());
+  }
+
   void scriptFailed() {
     scriptFailed = true;
   }
@@ -175,7 +180,7 @@ final class Services implements AutoCloseable {
       SHARED_PORTS.release();
     }
     log.close(scriptFailed);
-    for (String loss : losses) {
+    for (String loss : losses.values()) {
       log.remark(loss);
     }
   }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -211,8 +212,9 @@ public final class GitCheckout {
     }
     if (parts.contains("lfs")) {
       git.run("lfs", "install", "--local", "--skip-repo");
-      pullLfs(git);
-      git.run("submodule", "--quiet", "foreach", "--recursive", "git lfs install --local --skip-repo && git lfs pull");
+      pullLfs(git, directory);
+      forSubmodules(git, localClone()).run("submodule", "--quiet", "foreach", "--recursive",
+          "git lfs install --local --skip-repo && git lfs pull && git lfs logs clear");
     }
     Optional<String> pointers = describe(lfsPointers(git, directory));
     if (pointers.isPresent() && parts.contains("lfs")) {
@@ -224,14 +226,23 @@ public final class GitCheckout {
   }
 
   /** A sparse clone has the LFS files of only some directories. */
-  private void pullLfs(CheckoutGit git) throws IOException, InterruptedException {
+  private void pullLfs(CheckoutGit git, Path directory) throws IOException, InterruptedException {
     try {
       git.run("lfs", "pull");
     } catch (IOException failure) {
       Optional<LocalClone> clone = localClone();
       List<Upstream> remotes = clone.isPresent() ? clone.get().remotes() : List.of();
-      remotes.stream().findFirst().orElseThrow(() -> failure).connect(git).run("lfs", "pull", Upstream.NAME);
+      Upstream remote = remotes.stream().findFirst().orElseThrow(() -> failure);
+      // The commit's .lfsconfig can name another server.
+      (Files.exists(directory.resolve(".lfsconfig"), LinkOption.NOFOLLOW_LINKS) ? remote.connectByHost(git) : remote.connect(git))
+          .run("lfs", "pull", Upstream.NAME);
+      // An error log of git-lfs contains the environment, and so the credentials.
+      git.run("lfs", "logs", "clear");
     }
+  }
+
+  private static CheckoutGit forSubmodules(CheckoutGit git, Optional<LocalClone> clone) throws IOException, InterruptedException {
+    return clone.isPresent() ? clone.get().submoduleBase().connectByHost(git) : git;
   }
 
   private void fetchSubmodules(CheckoutGit git, Path directory, boolean history) throws IOException, InterruptedException {
@@ -242,14 +253,14 @@ public final class GitCheckout {
       }
     }
     if (clone.isEmpty() || clone.get().isBare()) {
-      updateSubmodules(git, history);
+      updateSubmodules(forSubmodules(git, clone), history);
       return;
     }
     // The checkout's origin is the clone, but a relative URL is relative to the clone's remote.
     Upstream base = clone.get().submoduleBase();
     try {
       git.with(List.of("remote.origin.url\n" + base.publicUrl()), List.of()).run("submodule", "--quiet", "init");
-      updateSubmodules(base.connect(git), history);
+      updateSubmodules(forSubmodules(git, clone), history);
     } catch (IOException failure) {
       throw new IOException("a submodule is missing; run git submodule update --init --recursive in the clone\n" + failure.getMessage(), failure);
     }

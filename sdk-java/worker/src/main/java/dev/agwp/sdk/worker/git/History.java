@@ -3,7 +3,6 @@ package dev.agwp.sdk.worker.git;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -36,11 +35,9 @@ final class History {
   static void complete(CheckoutGit git, GitRepository repository, Optional<LocalClone> clone) throws IOException, InterruptedException {
     String problem = "";
     if (clone.isPresent()) {
-      List<String> settings = new ArrayList<>(clone.get().transportSettings());
-      git.settings(Upstream.TRANSPORT_KEYS).forEach(settings::remove);
       for (Upstream remote : clone.get().remotes()) {
         try {
-          remote.connect(git.with(settings, List.of())).run("fetch", "--quiet", "--unshallow", "--no-tags", "--no-write-fetch-head", Upstream.NAME,
+          remote.connect(git).run("fetch", "--quiet", "--unshallow", "--no-tags", "--no-write-fetch-head", Upstream.NAME,
               "+refs/heads/*:" + CANDIDATES + "remotes/origin/*", "+refs/tags/*:" + CANDIDATES + "tags/*");
           adopt(git);
           if (!git.isShallow()) {

@@ -65,9 +65,10 @@ final class LocalClone {
   /** Returns the clone's remotes, {@code origin} first. */
   List<Upstream> remotes() throws IOException, InterruptedException {
     List<Upstream> remotes = new ArrayList<>();
+    List<String> transport = transportSettings();
     for (String name : git.lines("remote").stream().sorted(Comparator.comparing(name -> !name.equals("origin"))).toList()) {
       git.value("remote", "get-url", "--", name)
-          .ifPresent(url -> remotes.add(new Upstream(GitRepository.isUrl(url) ? url : directory.resolve(url).normalize().toString())));
+          .ifPresent(url -> remotes.add(new Upstream(GitRepository.isUrl(url) ? url : directory.resolve(url).normalize().toString(), transport)));
     }
     return remotes;
   }
@@ -75,11 +76,10 @@ final class LocalClone {
   /** Returns what git resolves a relative URL of a submodule against: the remote, or else the main work tree. */
   Upstream submoduleBase() throws IOException, InterruptedException {
     Path workTree = commonDirectory.endsWith(".git") ? commonDirectory.resolve("..").normalize() : directory;
-    return remotes().stream().findFirst().orElse(new Upstream(workTree.toString()));
+    return remotes().stream().findFirst().orElse(new Upstream(workTree.toString(), transportSettings()));
   }
 
-  /** Returns the settings with which the clone reaches its remotes, such as a header with a token. */
-  List<String> transportSettings() throws IOException, InterruptedException {
+  private List<String> transportSettings() throws IOException, InterruptedException {
     return git.settings(Upstream.TRANSPORT_KEYS);
   }
 

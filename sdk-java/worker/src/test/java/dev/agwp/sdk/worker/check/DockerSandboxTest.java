@@ -51,7 +51,7 @@ final class DockerSandboxTest {
   void createSandbox() throws IOException, InterruptedException {
     Path docker = Files.writeString(directory.resolve("docker"), DOCKER);
     Files.setPosixFilePermissions(docker, PosixFilePermissions.fromString("rwx------"));
-    sandbox = new ContainerSandbox(docker.toString(), "sha256:1", "sha256:1", SandboxUser.forThisWorker(), List.of(), true);
+    sandbox = new ContainerSandbox(docker.toString(), "sha256:1", "sha256:1", SandboxUser.forThisWorker(), List.of(), true, false);
   }
 
   @Test
@@ -78,6 +78,16 @@ final class DockerSandboxTest {
         .hasMessageContainingAll("cannot access the container's process", "--share-network")
         .isInstanceOfSatisfying(SetupException.class, rejection -> assertThat(rejection.failure()).isEqualTo(SetupFailure.NETWORK_UNAVAILABLE));
     assertThat(started).doesNotExist();
+  }
+
+  @Test
+  void a_container_is_exposed_if_other_checks_of_the_worker_have_no_sandbox() {
+    Sandbox none = new NoSandbox(false);
+    CheckSandboxes unsandboxed = new CheckSandboxes(new CheckSandboxes.Selection(none, Map.of()), null);
+
+    assertThat(unsandboxed.nameInStatement(sandbox)).isEqualTo("exposed_container");
+    assertThat(unsandboxed.nameInStatement(none)).isEqualTo("none");
+    assertThat(new CheckSandboxes(new CheckSandboxes.Selection(sandbox, Map.of()), null).nameInStatement(sandbox)).isEqualTo("container");
   }
 
   private void run(String script, boolean network, Map<String, String> variables) throws Exception {

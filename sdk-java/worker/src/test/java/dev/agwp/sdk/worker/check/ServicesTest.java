@@ -12,6 +12,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -33,6 +34,7 @@ final class ServicesTest {
   @TempDir
   private Path shared;
   private final ByteArrayOutputStream log = new ByteArrayOutputStream();
+  private final List<String> lost = new ArrayList<>();
   private boolean storesOutput = true;
 
   @Test
@@ -76,6 +78,7 @@ final class ServicesTest {
 
     assertThat(run("echo 'assertion failed'; touch failed; rm running; while [ -e up ]; do sleep 0.02; done; exit 7", 30, chatty, daemon))
         .hasValue(7);
+    assertThat(lost).containsExactly("db", "daemon");
     assertThat(log.toString(UTF_8)).contains("[db] 100\n").endsWith("""
         assertion failed
         Service db exited with status 4 while the script ran.
@@ -113,7 +116,8 @@ final class ServicesTest {
     RunSpec spec = new RunSpec(script, Map.of(), List.of(), false, List.of(), 0, timeoutSeconds, RunSpec.Files.NONE, "", List.of(services));
     CheckJob job = new CheckJob("unit", spec, "", Map.of(), null, log, line -> {}, () -> List.of(SECRET), storesOutput);
     try (Workspace workspace = new Workspace(script, warning -> {})) {
-      return new ScriptLauncher(new NoSandbox(false), Duration.ofMinutes(2)).run(workspace, job, Map.of("KEY", SECRET, "SHARED", shared.toString()));
+      return new ScriptLauncher(new NoSandbox(false), Duration.ofMinutes(2)).run(workspace, job, Map.of("KEY", SECRET, "SHARED", shared.toString()),
+          lost::add);
     }
   }
 }

@@ -3,13 +3,16 @@ package dev.agwp.sdk.worker.git;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,6 +133,76 @@ final class LocalCloneTest {
         """);
 
     assertThat(checkOut(clone, "lfs").resolve("b/model.bin")).hasContent("weights");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"http.URL/.extraheader", "http.extraheader"})
+  void submodule_gets_the_header_of_the_clone_only_on_the_host_of_the_remote(String key) throws IOException, InterruptedException {
+    addSubmodule();
+    try (FileServer own = new FileServer(directory, true); FileServer other = new FileServer(directory, false)) {
+      shell(clone, """
+          git -C ../origin update-server-info && git remote set-url origin URL/parent/.git && git config KEY 'Authorization: TOKEN'
+          git config -f .gitmodules submodule.library.url URL/origin/.git
+          git config -f .gitmodules submodule.other.path other && git config -f .gitmodules submodule.other.url OTHER/origin/.git
+          git add .gitmodules && git update-index --add --cacheinfo 160000,$(git rev-parse HEAD:library),other && git commit -qm Other
+          """.replace("KEY", key).replace("URL", own.url()).replace("OTHER", other.url()).replace("TOKEN", FileServer.TOKEN));
+
+      Path checkout = checkOut(clone, "submodules");
+
+      assertThat(shell(checkout, "cat library/a/file other/a/file; grep -rl hunter2 . || true").lines()).containsExactly("a3", "a3");
+      assertThat(other.authorizations).containsOnly("");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void lfs_gets_the_header_of_the_clone_unless_the_commit_names_another_host(boolean redirected) throws IOException {
+    Command.installed("git-lfs", "git-lfs");
+    try (FileServer own = new FileServer(directory, false); FileServer other = new FileServer(directory, false)) {
+      shell(directory, """
+          git clone -q origin clone && cd clone && git remote set-url origin %s/origin && git config http.extraheader 'Authorization: %s'
+          echo '*.bin filter=lfs' > .gitattributes && git lfs pointer --file=a/file > model.bin
+          if %s; then git config -f .lfsconfig lfs.url %s/lfs; fi
+          git add . && git commit -qm Model
+          """.formatted(own.url(), FileServer.TOKEN, redirected, other.url()));
+
+      // Neither server has the file.
+      assertThatThrownBy(() -> checkOut(clone, "lfs")).hasMessageContaining("git lfs exited");
+      assertThat((redirected ? other : own).authorizations).containsOnly(redirected ? "" : FileServer.TOKEN);
+    }
+  }
+
+  /** Serves a directory for git's dumb HTTP transport. */
+  private static final class FileServer implements AutoCloseable {
+    static final String TOKEN = "Bearer hunter2";
+
+    final List<String> authorizations = new CopyOnWriteArrayList<>();
+    private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+
+    FileServer(Path root, boolean needsToken) throws IOException {
+      server.createContext("/", exchange -> {
+        try (exchange) {
+          String authorization = String.join(",", exchange.getRequestHeaders().getOrDefault("Authorization", List.of()));
+          authorizations.add(authorization);
+          Path file = root.resolve(exchange.getRequestURI().getPath().substring(1));
+          int status = needsToken && !authorization.equals(TOKEN) ? 403 : Files.isRegularFile(file) ? 200 : 404;
+          exchange.sendResponseHeaders(status, status == 200 ? 0 : -1);
+          if (status == 200) {
+            Files.copy(file, exchange.getResponseBody());
+          }
+        }
+      });
+      server.start();
+    }
+
+    String url() {
+      return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    @Override
+    public void close() {
+      server.stop(0);
+    }
   }
 
   /** Clones a repository that has {@code origin} as a submodule with a relative URL. */

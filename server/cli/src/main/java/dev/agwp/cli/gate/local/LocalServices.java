@@ -72,7 +72,7 @@ public final class LocalServices implements AutoCloseable {
    * Starts a worker for the repository that contains the state directory. Its sandbox is tested while the server starts.
    *
    * @param arguments further options of ag-worker
-   * @param slowSteps receives the progress of a slow start
+   * @param slowSteps receives the progress of a slow start or preparation of a check, from any thread
    * @throws IllegalArgumentException if an option is invalid or the sandbox cannot start
    */
   public void startWorker(List<String> arguments, Consumer<String> slowSteps) throws IOException, InterruptedException {

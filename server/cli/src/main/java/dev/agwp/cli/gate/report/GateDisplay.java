@@ -37,13 +37,13 @@ public final class GateDisplay {
     this.nameWidth = checks.stream().mapToInt(check -> check.name().length()).max().orElse(0);
   }
 
-  public void message(String text) {
+  public synchronized void message(String text) {
     eraseLiveLines();
     out.println(DisplayText.printable(text));
     out.flush();
   }
 
-  public void update(GateEvaluation gate) {
+  public synchronized void update(GateEvaluation gate) {
     printChanges(gate);
     if (live) {
       drawLiveLines(gate, gate.checks().stream().filter(check -> !check.status().isFinal()).toList());
@@ -52,7 +52,7 @@ public final class GateDisplay {
   }
 
   /** Prints the final states, the logs of failures and the decision. */
-  public void finish(GateResult result) {
+  public synchronized void finish(GateResult result) {
     printChanges(result.evaluation());
     for (CheckState check : result.checks()) {
       String log = result.logTails().get(check.name());
