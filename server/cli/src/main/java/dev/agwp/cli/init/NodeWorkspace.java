@@ -27,16 +27,21 @@ final class NodeWorkspace {
   private static final Pattern BUILD_OUTPUT = Pattern.compile("\"(?:\\./)?(dist|lib|build|out|esm?|cjs)/");
   /** These need no package's sources. */
   private static final Pattern SETUP_TOOL = Pattern.compile("husky|lefthook|simple-git-hooks|only-allow|patch-package|is-ci|playwright install");
-  /** Defines {@code has}, which tests whether {@code $package} has one of the scripts, other than a placeholder or a watcher. */
+  /** Defines {@code has}, which tests whether {@code $package} has one of the scripts, other than a placeholder. */
   private static final String HAS_SCRIPT = """
-      has() (cd "$package" && node -e 'const all = require("./package.json").scripts ?? {}, skip = /^echo[^&|;]*$|no test spec|--watch(All)?( |$)/
+      has() (cd "$package" && node -e 'const all = require("./package.json").scripts ?? {}, skip = /^echo[^&|;]*$|no test spec/
         process.exit(process.argv.slice(1).some(name => all[name] && !skip.test(all[name])) ? 0 : 1)' "$@")
       """;
   private static final String RUN_NEW = """
+      once() {
+        node -p 'require("./package.json").scripts[process.argv[1]]' "$1" | grep -E -e '--watch(All)?( |$)' || return 0
+        echo "The script $1 of $PWD would never end. Remove its watch option, or add a script test:ci."
+        return 1
+      }
       run() {
         ok=true
         for package in "${new[@]}"; do
-          for script in "$@"; do if has "$script"; then (cd "$package" && %s run "$script") || ok=false; break; fi; done
+          for script in "$@"; do if has "$script"; then (cd "$package" && once "$script" && %s run "$script") || ok=false; break; fi; done
         done
         $ok
       }

@@ -35,6 +35,8 @@ final class Project {
   private static final String EXECUTABLE_MODE = "100755 ";
   private static final String SUBMODULE_MODE = "160000 ";
   private static final String LINK_MODE = "120000 ";
+  /** Documentation comments often show how to import a dependent package. */
+  private static final String COMMENTED_IMPORT = "^[[:space:]]*([*]|//+)[[:space:]]*(import|const) ";
   private static final Pattern GREP_LINE = Pattern.compile("([^\0]*+)\0([^\n]*+)\n?");
 
   private final Path root;
@@ -158,10 +160,11 @@ final class Project {
         ":(exclude)*.md").isPresent();
   }
 
-  /** Returns the matches of an extended regular expression in the text files that the pathspecs select. */
+  /** Returns the matches of an extended regular expression in the text files that the pathspecs select, except in commented imports. */
   List<Match> grep(String regex, String... pathspecs) {
     GitResult found = Git.run(Stream.concat(Stream.of("-C", root.toString(), "grep", "--untracked", "--no-recurse-submodules", "--no-color",
-        "--no-line-number", "--no-column", "-IEoz", "-e", regex, "--"), Stream.of(pathspecs)).toArray(String[]::new));
+        "--no-line-number", "--no-column", "-IEoz", "-e", regex, "--and", "--not", "-e", COMMENTED_IMPORT, "--"),
+        Stream.of(pathspecs)).toArray(String[]::new));
     return found.status() == 1 ? List.of()
         : GREP_LINE.matcher(found.orThrow("search the repository")).results().map(line -> new Match(line.group(1), line.group(2))).toList();
   }

@@ -97,6 +97,18 @@ final class WorkspaceChecksTest extends TemplateFixture {
     assertThat(seeing("b/src/b.ts")).contains("a");
   }
 
+  @Test
+  void an_import_in_a_documentation_comment_is_no_dependency() throws IOException {
+    node("", "'workspaces': ['*']");
+    node("a", "'name': 'a', " + TEST);
+    node("b", "'name': 'b', " + TEST);
+    write("a/src/a.js", "/**\n * import { b } from 'b';\n */", "b/src/b.js", "import { a } from 'a';");
+    init();
+
+    assertThat(seeing("b/src/b.js")).contains("b").doesNotContain("a");
+    assertThat(seeing("a/src/a.js")).contains("a", "b");
+  }
+
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
       a/src/a.js | import b from 'b/util'

@@ -59,6 +59,8 @@ final class WorkspaceScriptsTest extends TemplateFixture {
     run(script).orThrow();
     scripts("empty", "'test': 'grep bug missing-file'");
     fails(script, "missing-file");
+    scripts("empty", "'test': 'node --test --watch'");
+    fails(script, "would never end");
   }
 
   @ParameterizedTest
