@@ -92,7 +92,7 @@ final class CheckArtifactsTest {
     site.worker("--run-checks");
     site.expect(0, "agwp gate --attestations ../proof --json > ../report.json");
     String build = new ObjectMapper().readTree(site.directory.resolve("report.json").toFile()).at("/checks/0/job_id").asText();
-    String verify = "agwp verify ../proof --key ../keys/worker.pub --artifact ";
+    String verify = "agwp verify ../proof --key ../worker.pub --artifact ";
 
     site.shell("agwp jobs artifacts " + build + " -o ../out && test -L ../out/dist/current");
     assertThat(site.expect(0, verify + "../out/dist/.bin/x")).contains("is the artifact dist/v1/libx.so.1 of check build");
