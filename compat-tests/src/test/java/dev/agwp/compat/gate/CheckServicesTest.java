@@ -37,7 +37,7 @@ final class CheckServicesTest {
               sleep 600
             ready: test -e up
       checks:
-        passes: {run: test -d /tmp/data}
+        passes: {run: test -d "$AGWP_TMPDIR/data"}
         retried: {run: echo "own failure"; kill -KILL -1; exit 3, retries: 1}
         slow: {run: trap 'echo cleaned up' EXIT; sleep 600, timeout_seconds: 1}
         broken:
