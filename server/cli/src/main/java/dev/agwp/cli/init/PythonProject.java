@@ -50,20 +50,28 @@ final class PythonProject implements ProjectType {
     if (!django && project.find(TEST_FILES).isEmpty() && !pyproject.path("tool").has("pytest") && !project.has("pytest.ini")) {
       return List.of();
     }
-    String test = django ? "python manage.py test" : PYTEST;
+    List<String> test = new ArrayList<>(List.of(django ? "python manage.py test" : PYTEST));
+    if (project.has("manage.py") && needsStaticManifest(project)) {
+      test.add(0, "python manage.py collectstatic --noinput");
+    }
     boolean addPytest = !django && !needs.hasPytest();
-    List<String> script;
+    List<String> script = new ArrayList<>(uv ? List.of(UV_ENVIRONMENT) : NEW_ENVIRONMENT);
     if (uv) {
-      script = List.of(UV_ENVIRONMENT, uvRun(project, pyproject, needs) + (addPytest ? " --with pytest " : " ") + test);
+      test.forEach(command -> script.add(uvRun(project, pyproject, needs) + (addPytest ? " --with pytest " : " ") + command));
     } else {
-      script = new ArrayList<>(NEW_ENVIRONMENT);
       script.addAll(poetry ? poetryInstall(project, pyproject, needs) : pipInstall(project, pyproject, needs));
       if (addPytest) {
         script.add("python -m pip install pytest");
       }
-      script.add(test);
+      script.addAll(test);
     }
     return List.of(SuggestedCheck.of("test", script).withNetwork(true).withHistory(project.mentions(BUILD_FILES, VERSION_FROM_GIT)));
+  }
+
+  /** With a manifest storage, Django renders no template until the static files are collected. Their directory must be in the checkout. */
+  private static boolean needsStaticManifest(Project project) {
+    List<String> settings = project.find("[^/]+/settings\\.py");
+    return project.mentions(settings, "(?m)^[^#\\n]*ManifestStaticFilesStorage") && project.mentions(settings, "(?m)^STATIC_ROOT *=.*BASE_DIR");
   }
 
   private static String uvRun(Project project, JsonNode pyproject, PythonTestDependencies needs) {

@@ -147,6 +147,16 @@ final class ChecksTemplateTest extends TemplateFixture {
   }
 
   @Test
+  void django_with_a_manifest_storage_collects_its_static_files_into_the_checkout() throws IOException {
+    String storage = "STORAGES = {'staticfiles': {'BACKEND': 'django.contrib.staticfiles.storage.ManifestStaticFilesStorage'}}\n";
+    write("requirements.txt", "django", "manage.py", "", "site/settings.py", storage + "STATIC_ROOT = BASE_DIR / 'public'");
+    assertThat(script("test")).endsWith("python manage.py collectstatic --noinput\npython manage.py test");
+
+    write("site/settings.py", storage + "STATIC_ROOT = '/srv/public'");
+    assertThat(script("test")).doesNotContain("collectstatic");
+  }
+
+  @Test
   void an_application_that_is_not_a_package_installs_only_its_dependencies() throws IOException {
     write("pyproject.toml", "[project]\nname = 'site'\ndependencies = ['django']", "manage.py", "", "site/settings.py", "", "docs/conf.py", "");
     assertThat(script("test")).isEqualTo(VENV + "python -m pip install -e .\npython manage.py test");
