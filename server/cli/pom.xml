@@ -56,6 +56,24 @@
             </goals>
             <configuration>
               <outputFile>${project.build.directory}/agwp.jar</outputFile>
+              <!-- The commands use only parts of contract-diff and of the SDK. -->
+              <minimizeJar>true</minimizeJar>
+              <filters combine.children="append">
+                <filter>
+                  <!-- Jackson loads some of its classes by name. -->
+                  <artifact>com.fasterxml.jackson.*:*</artifact>
+                  <includes>
+                    <include>**</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <!-- The predefined automata of XML data types, which contract-diff does not use. -->
+                  <artifact>dk.brics:automaton</artifact>
+                  <excludes>
+                    <exclude>*.aut</exclude>
+                  </excludes>
+                </filter>
+              </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
