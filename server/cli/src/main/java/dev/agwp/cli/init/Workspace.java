@@ -29,7 +29,6 @@ final class Workspace {
     RUNTIME, DEVELOPMENT, FILES
   }
 
-  private final Project project;
   private final Map<String, String> names = new TreeMap<>();
   private final Map<String, Map<String, Need>> needs = new HashMap<>();
   private final Map<String, Need> shared = new TreeMap<>();
@@ -42,7 +41,6 @@ final class Workspace {
    * @param rootSources patterns for the files that belong to the root package, and are not shared configuration
    */
   Workspace(Project project, Map<String, String> packages, List<String> rootSources) {
-    this.project = project;
     names.put(ROOT, "");
     names.putAll(packages);
     names.forEach((directory, name) -> {

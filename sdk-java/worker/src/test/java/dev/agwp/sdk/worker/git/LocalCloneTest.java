@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.agwp.testing.CiTier;
 import dev.agwp.testing.Command;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -177,7 +178,7 @@ final class LocalCloneTest {
     static final String TOKEN = "Bearer hunter2";
 
     final List<String> authorizations = new CopyOnWriteArrayList<>();
-    private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
     FileServer(Path root, boolean needsToken) throws IOException {
       server.createContext("/", exchange -> {
