@@ -394,6 +394,12 @@ final class Stage {
       body.put("duration_milliseconds", LONG_SECONDS * 1_000L).remove("until");
     } else if (operation.id().equals("signalJob")) {
       body.remove(List.of("queue", "unique_key"));
+    } else if (operation.id().equals("appendJobArtifact")) {
+      // A server rejects a kind that is newer than itself.
+      List<JsonNode> kinds = server.schema("ArtifactKind").path("enum").valueStream().toList();
+      if (!kinds.contains(body.path("kind"))) {
+        body.set("kind", kinds.get(kinds.size() - 1));
+      }
     }
     if (body.has("checks")) {
       ((ObjectNode) body.at("/checks/0")).remove("after");
