@@ -33,6 +33,8 @@ final class ScriptLauncher {
   private static final Duration SERVICE_GRACE = Duration.ofSeconds(2);
   /** A launcher whose script has ended exits immediately, unless the machine is overloaded. */
   private static final Duration LAUNCHER_EXIT = Duration.ofSeconds(30);
+  private static final Duration MIN_START_LIMIT = Duration.ofMinutes(1);
+  private static final Duration START_POLL = Duration.ofMillis(10);
   /** The statuses after SIGHUP, SIGINT and SIGTERM. */
   private static final Set<Integer> STOP_SIGNALS = Set.of(129, 130, 143);
 
@@ -106,7 +108,7 @@ final class ScriptLauncher {
       }
       sendVariables(process.stdin(), services.isPresent(), sandbox.variables(workspace), variables);
       try {
-        status = services.isPresent() ? runWithServices(process, commands, services.get(), timeout) : process.waitFor(timeout);
+        status = services.isPresent() ? runWithServices(process, commands, services.get(), timeout) : awaitScript(process, output, timeout);
       } catch (SetupException failure) {
         serviceFailure = Optional.of(failure);
       } finally {
@@ -136,6 +138,17 @@ final class ScriptLauncher {
       Thread.sleep(EXIT_MARGIN.toMillis());
     }
     return status;
+  }
+
+  /** The timeout begins when the sandbox is ready, so that a slow sandbox cannot fail the commit. */
+  private static OptionalInt awaitScript(ProcessTree process, StartMarker output, Duration timeout) throws InterruptedException {
+    long deadline = System.nanoTime() + Math.max(timeout.toNanos(), MIN_START_LIMIT.toNanos());
+    while (!output.hasStarted() && process.waitFor(START_POLL).isEmpty()) {
+      if (System.nanoTime() - deadline > 0) {
+        return OptionalInt.empty();
+      }
+    }
+    return process.waitFor(timeout);
   }
 
   private static OptionalInt runWithServices(ProcessTree process, LauncherCommands commands, Services services, Duration timeout)
