@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The shell examples of the README and the manual succeed and print what the pages show. */
+@Order(4)
 final class ManualExamplesTest {
   private static final Path LAUNCHERS = Path.of("../server/dist/target/agwp/bin");
   private static final Pattern FIRST_COMMAND = Pattern.compile("(?m)^mvn .* && (\\S+)/agwp-server serve$");

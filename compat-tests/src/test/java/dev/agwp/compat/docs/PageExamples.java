@@ -64,6 +64,8 @@ public final class PageExamples {
     ProcessBuilder command = new ProcessBuilder("bash", "-c", withFreePorts(SET_UP + script))
         .directory(directory.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
     command.environment().keySet().removeIf(name -> name.startsWith("AGWP_"));
+    // An example ends before the optimizing compiler pays off.
+    command.environment().put("JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
     command.environment().put("PATH", launchers.toAbsolutePath() + File.pathSeparator + System.getenv("PATH"));
     Process shell = command.start();
     shell.getOutputStream().close();
